@@ -12,6 +12,7 @@
     <module>consensus</module>
     <module>store</module>
     <module>raft</module>
+    <module>test-support</module>
     <module>tables</module>
     <module>dynamodb</module>
     <module>files</module>
@@ -81,7 +82,6 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${dep.errorprone}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>${dep.ratis}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>${dep.ratis}</version></dependency>
@@ -136,6 +136,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>torture</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>

@@ -16,5 +16,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

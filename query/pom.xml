@@ -17,5 +17,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,7 +12,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId></dependency>

@@ -20,5 +20,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -19,5 +19,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { createInterface } from "node:readline";
 import { chromium } from "playwright-core";
 import { compareLayout } from "./layout.js";
 
@@ -19,6 +20,14 @@ export async function api(method, path, body, token = NODE_TOKEN) {
 }
 
 export const link = (path) => NODE_URL + path;
+
+/** Asks `ConsoleTest` to `kill N` or `start N`, a node of its cluster, and waits until it has. */
+export async function control(command) {
+    const input = createInterface({ input: process.stdin });
+    console.log(`control: ${command}`);
+    await new Promise((resolve) => input.once("line", resolve));
+    input.close();
+}
 
 const browser = await chromium.launch({
     ...(CHROMIUM ? { executablePath: CHROMIUM } : {}),
@@ -55,8 +64,11 @@ export async function step(name, work) {
     console.log(`${name} (${Date.now() - begun} ms)`);
 }
 
+/** {@link checkAccessibility}, and compares the layout in both themes. */
+export const checkView = (name) => checkAccessibility(name, (theme) => compareLayout(page, `${name}, ${theme}`));
+
 /** Checks the open view in both themes, and its width on a phone. Then the page is empty. */
-export async function checkView(name) {
+export async function checkAccessibility(name, inTheme) {
     // axe sets styles that the policy refuses
     policyIsWatched = false;
     await page.evaluate(axe);
@@ -66,7 +78,7 @@ export async function checkView(name) {
         ["light", { runOnly: ["color-contrast"] }],
     ]) {
         await page.emulateMedia({ colorScheme });
-        await compareLayout(page, `${name}, ${colorScheme}`);
+        await inTheme?.(colorScheme);
         const { violations } = await page.evaluate((options) => window.axe.run(options), rules);
         const found = violations.map(
             ({ id, nodes }) => `${id}: ${nodes.map((node) => node.html.slice(0, 160)).join("\n    ")}`,

@@ -147,6 +147,21 @@ await step("every view is accessible in both themes and fits a phone", async () 
     }
 });
 
+await step("a result of a million rows keeps the page small and ends its query", async () => {
+    const query = "UNWIND range(1, 1000) AS a UNWIND range(1, 1000) AS b RETURN a, b, 'row ' + toString(a * b) AS text";
+    await page.goto(link(`/g/supply/query#q=${encodeURIComponent(query)}`));
+    await page.getByText(/first 10,000 rows/i).waitFor();
+    const {
+        totalSize,
+        embedderHeapUsedSize = 0,
+        backingStorageSize = 0,
+    } = await (await context.newCDPSession(page)).send("Runtime.getHeapUsage");
+    const megabytes = Math.round((totalSize + embedderHeapUsedSize + backingStorageSize) / 1e6);
+    console.log(`  the heaps of the page have ${megabytes} MB`);
+    assert.ok(megabytes < 200);
+    assert.deepEqual((await api("GET", "/v1/queries")).queries, []);
+});
+
 await dataSteps();
 await step("a token is shown once, and revoked", async () => {
     await page.goto(link("/access"));

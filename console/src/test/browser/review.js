@@ -66,6 +66,14 @@ await step("the reviewer sees the failed check first", async () => {
     assert.ok(await mergeButton.isDisabled());
 });
 
+await step("a row of a check leads to its node on the branch", async () => {
+    await page.locator(".changed-row").getByRole("button", { name: "C", exact: true }).click();
+    await page.getByText("Portals").first().waitFor();
+    assert.match(page.url(), /node\/Part\/C\?at=agent/);
+    await page.goBack();
+    await page.getByRole("button", { name: /^99/ }).waitFor();
+});
+
 await step("the changed neighbourhood is drawn without colour alone", async () => {
     await page.getByRole("heading", { name: "New lead times" }).click();
     await page.keyboard.press("g");
@@ -101,6 +109,8 @@ await step("keys decide about conflicts", async () => {
 await step("new commits of main are offered, and the decisions stay", async () => {
     await write([part("D", 41)], "Meanwhile");
     await page.getByText("main has new commits").waitFor();
+    await page.getByText("The preview is out of date").waitFor();
+    assert.ok(await mergeButton.isDisabled());
     await page.getByRole("button", { name: "Show them" }).click();
     await page.getByText("2 of 2 conflicts resolved").waitFor();
 });
@@ -109,6 +119,27 @@ await step("the review is accessible", async () => {
     await checkView("review");
     await page.goto(link("/g/supply/reviews"));
     await page.getByRole("link", { name: /New lead times/ }).click();
+});
+
+await step("commits of main are never shown as an effect of the branch", async () => {
+    let isDone = false;
+    const writer = (async () => {
+        for (let i = 0; !isDone; i++) {
+            await write([part("D", i % 90)], "Busy");
+        }
+    })();
+    const effects = new Set();
+    for (let i = 0; i < 40; i++) {
+        const { changed } = await api("POST", `${GRAPH}/compare`, {
+            cypher: "MATCH (p:Part {code: 'D'}) RETURN p.code, p.days",
+            to: { review },
+        });
+        effects.add(changed.length);
+    }
+    isDone = true;
+    await writer;
+    assert.deepEqual([...effects], [0]);
+    await write([part("D", 141)], "Meanwhile");
 });
 
 await step("eight tabs see a commit at once", async () => {
@@ -131,6 +162,21 @@ await step("nothing typed is lost while the node does not answer", async () => {
     await context.setOffline(false);
     await page.getByText("sent it back: Call Nordform").waitFor();
     assert.equal((await state()).returned.message, "Call Nordform");
+});
+
+await step("a commit that the reviewer has not seen is not merged", async () => {
+    await page.route(
+        "**/merge",
+        async (route) => {
+            await tool("write", { branch: BRANCH, rows: [part("F", 60)], message: "In the last moment" });
+            await route.continue();
+        },
+        { times: 1 },
+    );
+    const [answer] = await Promise.all([page.waitForResponse("**/merge"), mergeButton.click()]);
+    assert.ok(!answer.ok());
+    await page.getByText(`${BRANCH} has new commits`).waitFor();
+    await page.getByRole("button", { name: "Show them" }).click();
 });
 
 await step("a merge whose answer is lost is made once, and has exactly the chosen values", async () => {

@@ -35,6 +35,19 @@ export interface Member {
     silentMillis?: number;
 }
 
+/** A replica has no numbers if its member does not answer. */
+export interface Replica extends Omit<Member, "silentMillis"> {
+    behind?: number;
+    bytes?: number;
+}
+
+export interface Range {
+    group: string;
+    term: number;
+    committed: number;
+    replicas: Replica[];
+}
+
 export interface SlowQuery {
     graph?: string;
     cypher: string;

@@ -3,17 +3,29 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { Crown } from "lucide-react";
 import { get } from "../base/data";
-import { count } from "../base/format";
-import { refreshMs } from "../base/live";
+import { count, plural } from "../base/format";
 import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
 import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
-import { type Instance, type Member, type Page as Next, type Volume, bytes, useAction, usePages } from "./data";
+import {
+    type Instance,
+    type Member,
+    type Page as Next,
+    type Range,
+    type Replica,
+    type Volume,
+    bytes,
+    useAction,
+    usePages,
+} from "./data";
 import { DataTable, More } from "./table";
 
 /** A member that does not answer for so long gets a warning. */
 const SILENT_MS = 5000;
+
+/** No event announces an election or a lost member. */
+const REFRESH_MS = 2000;
 
 const tone = (state: string): Tone =>
     (({ ready: "good", attached: "good", lost: "bad", failed: "bad", draining: "warn", cordoned: "warn" })[state] as
@@ -46,15 +58,71 @@ function Transfer({ member, leader, onClose }: { member: Member; leader: Member 
     );
 }
 
+const runsAlone = (error: Error | null): boolean => error instanceof Problem && error.code === "wrong_state";
+
+const Role = ({ of: { role } }: { of: Member }) =>
+    role === "leader" ? (
+        <Chip tone="info">
+            <Crown /> leader
+        </Chip>
+    ) : (
+        role
+    );
+
+function Progress({ of: { behind } }: { of: Replica }) {
+    if (behind === undefined) {
+        return <Chip tone="bad">no answer</Chip>;
+    }
+    return behind === 0 ? (
+        <Chip tone="good">up to date</Chip>
+    ) : (
+        <Chip tone="warn">{plural(behind, "entry", "entries")} behind</Chip>
+    );
+}
+
+function Ranges() {
+    const all = useQuery({
+        queryKey: ["ranges"],
+        queryFn: ({ signal }) => get<{ ranges: Range[] }>("/v1/ranges", signal),
+        refetchInterval: REFRESH_MS,
+    });
+    return (
+        <Loaded of={all} lines={3}>
+            {({ ranges }) =>
+                ranges.map(({ group, term, committed, replicas }) => (
+                    <div key={group}>
+                        <p className="muted">
+                            All keys: term {count(term)}, {plural(committed, "log entry", "log entries")} committed
+                        </p>
+                        <DataTable
+                            label="Replicas"
+                            head={["Replica", "Role", "Log", "On disk"]}
+                            rows={replicas.map((each) => ({
+                                key: each.node,
+                                cells: [
+                                    <code title={each.node}>{each.address}</code>,
+                                    <Role of={each} />,
+                                    <Progress of={each} />,
+                                    each.bytes !== undefined && bytes(each.bytes),
+                                ],
+                            }))}
+                        />
+                    </div>
+                ))
+            }
+        </Loaded>
+    );
+}
+
 function Members() {
     const [next, setNext] = useState<Member | null>(null);
     const cluster = useQuery({
         queryKey: ["cluster"],
         queryFn: ({ signal }) => get<{ id: string; members: Member[] }>("/v1/cluster", signal),
-        refetchInterval: refreshMs,
+        refetchInterval: ({ state }) => (runsAlone(state.error) ? false : REFRESH_MS),
     });
-    if (cluster.error instanceof Problem && cluster.error.code === "wrong_state") {
-        return <p className="muted">{cluster.error.message}</p>;
+    if (runsAlone(cluster.error)) {
+        return <p className="muted">{cluster.error?.message}</p>;
     }
     return (
         <Loaded of={cluster} lines={3}>
@@ -67,13 +135,7 @@ function Members() {
                             key: member.node,
                             cells: [
                                 <code title={member.node}>{member.address}</code>,
-                                member.role === "leader" ? (
-                                    <Chip tone="info">
-                                        <Crown /> leader
-                                    </Chip>
-                                ) : (
-                                    member.role
-                                ),
+                                <Role of={member} />,
                                 (member.silentMillis ?? 0) > SILENT_MS ? (
                                     <Chip tone="bad">
                                         silent for {count(Math.round(member.silentMillis! / 1000))} s
@@ -89,6 +151,8 @@ function Members() {
                             ],
                         }))}
                     />
+                    <h2>Ranges</h2>
+                    <Ranges />
                     {next && (
                         <Transfer
                             member={next}

@@ -3,8 +3,9 @@ import { useState } from "react";
 import { CircleCheck, CircleX, Eye } from "lucide-react";
 import { count, milliseconds, plural } from "../base/format";
 import { Failure, Placeholder } from "../base/parts";
+import { go } from "../base/place";
 import type { Json, Schema } from "../base/records";
-import { marked } from "../base/values";
+import { type NodeCell, keyText, marked } from "../base/values";
 import { Value } from "../query/cells";
 import type { Comparison, Comparisons, SchemaChange } from "./data";
 
@@ -24,7 +25,12 @@ const lines = ({ added, removed, changed }: Comparison): Line[] => [
     ...removed.map((row): Line => ({ sign: "−", row })),
 ];
 
-function ChangedRow({ line, schema }: { line: Line; schema: Schema | undefined }) {
+interface RowOptions {
+    schema: Schema | undefined;
+    onNode: (node: NodeCell, line: Line) => void;
+}
+
+function ChangedRow({ line, schema, onNode }: RowOptions & { line: Line }) {
     return (
         <div className="changed-row">
             <span className={`sign ${tones[line.sign]}`}>{line.sign}</span>
@@ -38,7 +44,7 @@ function ChangedRow({ line, schema }: { line: Line; schema: Schema | undefined }
                                 <Value value={marked(before)} schema={schema} /> →{" "}
                             </span>
                         )}
-                        <Value value={marked(value)} schema={schema} />
+                        <Value value={marked(value)} schema={schema} onNode={(node) => onNode(node, line)} />
                     </span>
                 );
             })}
@@ -69,7 +75,7 @@ function Outcome({ comparison }: { comparison: Comparison }) {
     );
 }
 
-function ComparisonRow({ comparison, schema }: { comparison: Comparison; schema: Schema | undefined }) {
+function ComparisonRow({ comparison, ...options }: RowOptions & { comparison: Comparison }) {
     const all = lines(comparison);
     const isCheck = comparison.kind === "check";
     const fails = isCheck && (comparison.toRows > 0 || comparison.problem !== undefined);
@@ -93,7 +99,7 @@ function ComparisonRow({ comparison, schema }: { comparison: Comparison; schema:
                 <Outcome comparison={comparison} />
             </button>
             {open && comparison.problem && <p className="removed">{String(comparison.problem.detail)}</p>}
-            {open && all.slice(0, ROWS).map((line, index) => <ChangedRow key={index} line={line} schema={schema} />)}
+            {open && all.slice(0, ROWS).map((line, index) => <ChangedRow key={index} line={line} {...options} />)}
             {open && total > ROWS && (
                 <div className="changed-row faint">{count(total - Math.min(ROWS, all.length))} more rows</div>
             )}
@@ -125,10 +131,14 @@ export function SchemaSection({ changes }: { changes: SchemaChange[] }) {
 }
 
 export function EffectSections({
+    graph,
+    from,
     into,
     comparisons,
     schema,
 }: {
+    graph: string;
+    from: string;
     into: string;
     comparisons: Comparisons;
     schema: Schema | undefined;
@@ -137,6 +147,9 @@ export function EffectSections({
     const checks = done.filter((each) => each.kind === "check");
     const watched = done.filter((each) => each.kind !== "check");
     const ms = done.reduce((sum, each) => sum + each.ms, 0);
+    // the branch may have deleted the node of a row that disappears
+    const onNode = ({ type, key }: NodeCell, { sign }: Line) =>
+        go({ view: "node", graph, type, key: keyText(key), at: sign === "−" ? into : from });
     const table = (title: string, all: Comparison[]) => (
         <div className="comparisons">
             <div className="comparison-head" aria-hidden="true">
@@ -147,7 +160,7 @@ export function EffectSections({
                 <span>effect</span>
             </div>
             {all.map((each) => (
-                <ComparisonRow key={each.query} comparison={each} schema={schema} />
+                <ComparisonRow key={each.query} comparison={each} schema={schema} onNode={onNode} />
             ))}
         </div>
     );

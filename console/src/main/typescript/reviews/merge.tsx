@@ -46,7 +46,7 @@ function useAction() {
     return { busy, error, isLost, run };
 }
 
-function Gates({ effect, into }: { effect: Effect; into: string }) {
+function Gates({ effect, into, isCurrent }: { effect: Effect; into: string; isCurrent: boolean }) {
     const { failedChecks, openConflicts, violations } = effect;
     return (
         <>
@@ -83,7 +83,11 @@ function Gates({ effect, into }: { effect: Effect; into: string }) {
                     {effect.brokenQueries.join(", ")}
                 </Gate>
             )}
-            <Gate tone="added" icon={<CircleCheck />} title="The preview is current">
+            <Gate
+                tone={isCurrent ? "added" : "changed"}
+                icon={isCurrent ? <CircleCheck /> : <CircleAlert />}
+                title={isCurrent ? "The preview is current" : "The preview is out of date"}
+            >
                 <code>
                     {into} {short(effect.intoCommit)}
                 </code>{" "}
@@ -150,11 +154,14 @@ export function MergeCard({
     review,
     effect,
     mayMerge,
+    isCurrent,
 }: {
     graph: string;
     review: Review;
     effect: Effect;
     mayMerge: boolean;
+    /** Whether the reviewer sees the newest commits of both branches. */
+    isCurrent: boolean;
 }) {
     const action = useAction();
     const caller = useCaller().data;
@@ -162,7 +169,11 @@ export function MergeCard({
     const [answer, setAnswer] = useState<Answer | null>(null);
     const failed = effect.failedChecks.length > 0;
     const blocked =
-        !mayMerge || effect.openConflicts > 0 || effect.violations.length > 0 || (failed && reason.trim() === "");
+        !mayMerge ||
+        !isCurrent ||
+        effect.openConflicts > 0 ||
+        effect.violations.length > 0 ||
+        (failed && reason.trim() === "");
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
@@ -179,7 +190,7 @@ export function MergeCard({
                     Your review still helps those who may.
                 </Gate>
             )}
-            <Gates effect={effect} into={review.into} />
+            <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
             {failed && mayMerge && caller?.right === "administer" && (
                 <label className="reason">
                     Reason to merge although a check fails

@@ -130,7 +130,13 @@ function OpenReview({
                         </Button>
                     </p>
                 )}
-                <EffectSections into={review.into} comparisons={comparisons} schema={schema} />
+                <EffectSections
+                    graph={graph}
+                    from={review.from}
+                    into={review.into}
+                    comparisons={comparisons}
+                    schema={schema}
+                />
                 <SchemaSection changes={effect.schema} />
                 {conflicts.data && (
                     <ConflictSection
@@ -167,6 +173,7 @@ function OpenReview({
                     graph={graph}
                     review={review}
                     effect={moved ? { ...effect, ...heads(seen) } : effect}
+                    isCurrent={!moved}
                     mayMerge={may(review.into, "merge")}
                 />
                 <CommitCard

@@ -28,4 +28,29 @@ public record Cluster(String id, List<Member> members) {
 
     /** A token with which one node can join. */
     public record JoinToken(String token, Instant expiresAt) {}
+
+    /** The ranges of the store. A cluster has one, with all keys. */
+    public record Ranges(List<Range> ranges) {}
+
+    /**
+     * Keys that one Raft group replicates.
+     *
+     * @param term grows with every election
+     * @param committed the index of the newest committed log entry
+     */
+    public record Range(String group, long term, long committed, List<Replica> replicas) {}
+
+    /**
+     * The copy of a range on one member. Its numbers are empty if the member does not answer.
+     *
+     * @param role as in {@link Member}
+     * @param behind the committed log entries that it has not applied
+     * @param bytes its approximate size on disk
+     */
+    public record Replica(
+            String node,
+            String address,
+            String role,
+            Optional<Long> behind,
+            Optional<Long> bytes) {}
 }

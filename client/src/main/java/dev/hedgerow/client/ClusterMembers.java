@@ -3,6 +3,7 @@ package dev.hedgerow.client;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,11 @@ public final class ClusterMembers {
 
     public Cluster show() {
         return transport.get("/v1/cluster", Cluster.class);
+    }
+
+    /** The ranges of the store with their replicas. */
+    public List<Cluster.Range> ranges() {
+        return transport.get("/v1/ranges", Cluster.Ranges.class).ranges();
     }
 
     /** Creates a token with which one node can join. It is not shown again. */

@@ -135,6 +135,8 @@ public final class Cluster {
                     enter(requests);
                 }
                 if (awaitReady(store, requests, events)) {
+                    // open snapshots use the store, so only a new process can replace it
+                    var _ = events.outdated.thenAccept(failure::complete);
                     serve(log, store, opened, requests);
                     var checked =
                             new FullDiskCheck(
@@ -234,11 +236,14 @@ public final class Cluster {
 
     /** What the log of this node has reported since it was opened. */
     private final class LogEvents implements LogListener {
-        private volatile boolean isOutdated;
+        private final CompletableFuture<HedgerowException> outdated = new CompletableFuture<>();
 
         @Override
         public void outdated() {
-            isOutdated = true;
+            outdated.complete(
+                    HedgerowException.of(
+                            Failure.UNAVAILABLE,
+                            "This node is further behind than the log of the cluster reaches, so its next start copies the store"));
         }
 
         @Override
@@ -258,7 +263,7 @@ public final class Cluster {
     /** Waits for a leader. Returns false if the store is too old. */
     private boolean awaitReady(Store store, MemberRequests requests, LogEvents events) {
         var report = environment.clock().deadline(REPORT_EVERY);
-        while (!events.isOutdated) {
+        while (!events.outdated.isDone()) {
             if (failure.isDone()) {
                 throw failure.join();
             }
@@ -276,7 +281,7 @@ public final class Cluster {
                             "This node waits for a majority of its cluster: {0}",
                             e.getMessage());
                 }
-                if (!events.isOutdated) {
+                if (!events.outdated.isDone()) {
                     // it was removed, or an earlier process has ended before it was added
                     enter(requests);
                 }
@@ -304,6 +309,7 @@ public final class Cluster {
         new StoreCopies(store, data.resolve("scratch").resolve("images"), environment.clock())
                 .serve(log.transport());
         ReplicaChecksums.serve(store, log.transport());
+        ReplicaStatus.serve(log, store);
         records = opened;
         members = requests;
     }
@@ -316,7 +322,7 @@ public final class Cluster {
         return opened;
     }
 
-    private MemberRequests requests() {
+    MemberRequests requests() {
         MemberRequests opened = members;
         if (opened == null) {
             throw notReady();
@@ -338,6 +344,11 @@ public final class Cluster {
     /** The members, as the leader knows them. */
     public List<ClusterMember> members() {
         return requests().ask(Kind.LIST, "", "");
+    }
+
+    /** The state of a member's replica; empty if the member does not answer within a second. */
+    public Optional<ReplicaStatus> replica(InstanceId member) {
+        return ReplicaStatus.of(member, requests().log(), records().store());
     }
 
     /** Creates a token with which one node can join, valid for {@link #TOKEN_VALID}. */

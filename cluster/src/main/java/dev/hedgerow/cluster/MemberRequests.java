@@ -89,11 +89,7 @@ final class MemberRequests {
             return secret;
         }
         if (request.kind() == Kind.PING) {
-            if (!request.node().equals(self.value())) {
-                throw HedgerowException.of(
-                        Failure.UNAVAILABLE,
-                        "%s answers at the address of %s".formatted(self, request.node()));
-            }
+
             return new byte[0];
         }
         if (request.kind() == Kind.CAN_LEAD) {

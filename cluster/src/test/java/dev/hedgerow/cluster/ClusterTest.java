@@ -31,10 +31,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in one process that found and join a cluster. The REST server is a small one. */
@@ -191,20 +193,52 @@ class ClusterTest {
         Member stopped = start(second, options, 0);
         write(stopped.store(), 1);
         stopped.store().close();
-        var value = new byte[500_000];
-        for (int i = 0; i < 100; i++) {
-            int row = i;
-            founder.store()
-                    .transact(tx -> {
-                        tx.put(ROWS.key("large", row), value);
-                        return row;
-                    });
-        }
+        writeMoreThanTheLogKeeps(founder.store());
         write(founder.store(), 2);
         Member again = start(second, options, 0);
         assertThat(has(again.store(), 1)).isTrue();
         assertThat(has(again.store(), 2)).isTrue();
         assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
+    }
+
+    private static void writeMoreThanTheLogKeeps(Store store) {
+        var value = new byte[500_000];
+        for (int i = 0; i < 100; i++) {
+            int row = i;
+            store.transact(tx -> {
+                tx.put(ROWS.key("large", row), value);
+                return row;
+            });
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void runningNodeThatIsTooFarBehindEnds() throws IOException {
+        var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first, options, 0);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Cluster behind = start(second, options, 0).cluster();
+        var failure = new CompletableFuture<HedgerowException>();
+        behind.whenFailed(failure::complete);
+
+        behind.requests()
+                .log()
+                .transport()
+                .serve(
+                        "raft-append",
+                        (_, _) -> {
+                            throw HedgerowException.of(Failure.UNAVAILABLE, "The entries are lost");
+                        });
+        writeMoreThanTheLogKeeps(founder.store());
+
+        assertThat(failure)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .asString()
+                .contains("its next start copies the store");
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.testsupport.Mutant;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,11 +14,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -27,6 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ConsoleTest {
     private static final Path CONSOLE = Path.of("../console").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("console at (\\S+)");
+
+    private static final Pattern CONTROL = Pattern.compile("control: (kill|start) (\\d)");
+    private static final String PASSED = "all as expected\n";
 
     @TempDir Path folder;
 
@@ -41,47 +50,159 @@ final class ConsoleTest {
         return found.getFirst();
     }
 
-    private static String output(Map<String, String> variables, String... command)
-            throws IOException, InterruptedException {
+    private static ProcessBuilder command(String... words) {
         assumeTrue(Files.exists(CONSOLE.resolve("node_modules")), "npm has installed nothing");
-        var builder =
-                new ProcessBuilder(command).directory(CONSOLE.toFile()).redirectErrorStream(true);
-        builder.environment().putAll(variables);
-        Process process = builder.start();
+        return new ProcessBuilder(words).directory(CONSOLE.toFile()).redirectErrorStream(true);
+    }
+
+    private static String output(String... words) throws IOException, InterruptedException {
+        Process process = command(words).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
     }
 
+    private static ProcessBuilder browser(String script) {
+        var builder = command(program("node").toString(), "src/test/browser/" + script);
+        builder.environment()
+                .put(
+                        "CHROMIUM",
+                        program("chromium", "chromium-browser", "google-chrome").toString());
+        return builder;
+    }
+
+    /**
+     * Runs a script on the first node, and kills and starts nodes when it asks. Returns its output.
+     */
+    private static String run(ProcessBuilder script, List<PackagedNode> nodes) throws IOException {
+        PackagedNode first = nodes.getFirst();
+        var link = LINK.matcher(first.logTail());
+        assertThat(link.find()).as(first.logTail()).isTrue();
+        script.environment()
+                .putAll(
+                        Map.of(
+                                "NODE_URL",
+                                first.url(),
+                                "NODE_TOKEN",
+                                first.token().orElseThrow(),
+                                "NODE_LINK",
+                                link.group(1)));
+        Process process = script.start();
+        var output = new StringBuilder();
+        try (var lines = process.inputReader(StandardCharsets.UTF_8);
+                var answers = process.getOutputStream()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                System.out.println(line);
+                output.append(line).append('\n');
+                var control = CONTROL.matcher(line);
+                if (control.matches()) {
+                    PackagedNode node = nodes.get(Integer.parseInt(control.group(2)));
+                    node.keepPort();
+                    if (control.group(1).equals("kill")) {
+                        node.kill();
+                    } else {
+                        node.start();
+                    }
+                    answers.write('\n');
+                    answers.flush();
+                }
+            }
+        } finally {
+            process.destroy();
+        }
+        return output.toString();
+    }
+
+    private String run(String script, Path distribution) throws IOException {
+        ProcessBuilder browser = browser(script);
+        try (var node =
+                new PackagedNode(distribution, folder.resolve("data"), Environment.system())) {
+            node.start();
+            return run(browser, List.of(node));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"console.js", "review.js"})
-    void consoleWorksInABrowser(String script) throws IOException, InterruptedException {
-        String chromium = program("chromium", "chromium-browser", "google-chrome").toString();
-        String javascript = program("node").toString();
-        try (var node =
-                new PackagedNode(
-                        PackagedNode.distribution(),
-                        folder.resolve("data"),
-                        Environment.system())) {
-            node.start();
-            var link = LINK.matcher(node.logTail());
-            assertThat(link.find()).as(node.logTail()).isTrue();
-            var variables =
-                    Map.of(
-                            "NODE_URL", node.url(),
-                            "NODE_TOKEN", node.token().orElseThrow(),
-                            "NODE_LINK", link.group(1),
-                            "CHROMIUM", chromium);
+    void consoleWorksInABrowser(String script) throws IOException {
+        assertThat(run(script, PackagedNode.distribution())).endsWith(PASSED);
+    }
 
-            assertThat(output(variables, javascript, "src/test/browser/" + script))
-                    .endsWith("all as expected\n");
+    @Test
+    void consoleOperatesAClusterAndOutlastsARestart() throws IOException {
+        ProcessBuilder browser = browser("cluster.js");
+        try (var cluster =
+                new PackagedCluster(PackagedNode.distribution(), folder, Environment.system())) {
+            cluster.start();
+            assertThat(run(browser, cluster.nodes())).endsWith(PASSED);
         }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "console", matches = "speed")
+    void consoleKeepsItsBudgetsOfTime() throws IOException {
+        assertThat(run("speed.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    /** Each mutant with the step of the story that must fail. */
+    static Stream<Arguments> mutants() {
+        return Stream.of(
+                Arguments.of(
+                        new Mutant(
+                                "query.QueryExecutor",
+                                ": merged.base()",
+                                ": versions.merged(graph, merge, deadline).base()"),
+                        "commits of main are never shown as an effect"),
+                Arguments.of(
+                        new Mutant("server.rest.ReviewRoutes", "body.ifFrom()", "Optional.empty()"),
+                        "a commit that the reviewer has not seen"),
+                Arguments.of(
+                        new Mutant(
+                                "graph.merge.ThreeWayMerge",
+                                "Resolution.Theirs _ -> values.theirs()",
+                                "Resolution.Theirs _ -> values.ours()"),
+                        "a merge whose answer is lost is made once, and has exactly the chosen values"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void mutantFitsTheSource(Mutant mutant) throws IOException {
+        assertThat(mutant.source()).contains(mutant.after());
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    @EnabledIfSystemProperty(named = "console", matches = "mutants")
+    void storyFailsWithAMutant(Mutant mutant, String step)
+            throws IOException, InterruptedException {
+        Path distribution = folder.resolve("distribution");
+        Path classes = Files.createDirectory(folder.resolve("classes"));
+        var _ = output("cp", "-R", PackagedNode.distribution().toString(), distribution.toString());
+        try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
+            String jars =
+                    files.map(Path::toString)
+                            .filter(name -> name.endsWith(".jar"))
+                            .collect(Collectors.joining(":"));
+            mutant.compile(jars + ":" + System.getProperty("java.class.path"), classes);
+        }
+        String jar =
+                distribution.resolve("lib/hedgerow-%s.jar".formatted(mutant.module())).toString();
+        var _ =
+                output(
+                        System.getProperty("java.home") + "/bin/jar",
+                        "uf",
+                        jar,
+                        "-C",
+                        classes.toString(),
+                        "dev");
+
+        assertThat(run("review.js", distribution)).contains("Error: " + step);
     }
 
     @Test
     void sourcesHaveCorrectTypesAndTheFormatOfTheRepository()
             throws IOException, InterruptedException {
-        assertThat(output(Map.of(), program("npm").toString(), "run", "check"))
+        assertThat(output(program("npm").toString(), "run", "check"))
                 .contains("All matched files use Prettier code style!");
     }
 
@@ -89,8 +210,8 @@ final class ConsoleTest {
     @Test
     void copiesOfLibrariesAreThoseThatTheLockFileNames() throws IOException, InterruptedException {
         Path made = folder.resolve("vendor");
-        var _ = output(Map.of(), program("node").toString(), "vendor.js", made.toString());
+        var _ = output(program("node").toString(), "vendor.js", made.toString());
 
-        assertThat(output(Map.of(), "diff", "-r", "vendor", made.toString())).isEmpty();
+        assertThat(output("diff", "-r", "vendor", made.toString())).isEmpty();
     }
 }

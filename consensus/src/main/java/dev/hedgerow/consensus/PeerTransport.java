@@ -3,7 +3,7 @@ package dev.hedgerow.consensus;
 import dev.hedgerow.kernel.InstanceId;
 import java.time.Duration;
 
-/** Requests between the nodes of a group. They can be lost, delayed and reordered. */
+/** Requests between the nodes of a group. They can be lost, repeated, delayed and reordered. */
 public interface PeerTransport {
     /** Answers a request. Runs on a thread that can block. */
     @FunctionalInterface

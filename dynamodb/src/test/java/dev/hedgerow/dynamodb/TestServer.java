@@ -7,13 +7,13 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.tables.ApiResponse;
 import dev.hedgerow.tables.Permission;
 import dev.hedgerow.tables.ReadBarrier;
 import dev.hedgerow.tables.RequestHandler;
 import dev.hedgerow.tables.ResponseCallback;
 import dev.hedgerow.tables.Tables;
+import dev.hedgerow.testsupport.TestStores;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,7 +100,7 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer(Access access, PortLimits limits) {
-        store = Stores.open(disk, environment);
+        store = TestStores.open(disk, environment);
         var operations = new Operations(store, environment);
         tables = new Tables(store, operations, ReadBarrier.NONE, environment);
         runner = new OperationsRunner(operations, tables.operationTypes(), 2, Failpoints.none());

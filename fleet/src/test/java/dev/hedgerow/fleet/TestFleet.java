@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ final class TestFleet implements AutoCloseable {
         this.environment = new Environment(clock, system.threads(), system.random());
         this.ids = new Ids(environment);
         this.disk = new MemoryDisk(clock);
-        this.store = Stores.open(disk, environment);
+        this.store = TestStores.open(disk, environment);
         this.volumes = new LocalVolumes(root);
         this.fleet = fleet(FleetFailpoints.none());
     }
@@ -54,7 +54,7 @@ final class TestFleet implements AutoCloseable {
         volumes.close();
         disk.crash(new Random(seed));
         store.close();
-        store = Stores.open(disk, environment);
+        store = TestStores.open(disk, environment);
         volumes = new LocalVolumes(root);
         fleet = fleet(FleetFailpoints.none());
     }

@@ -8,7 +8,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.MemoryDisk;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class MissingEndpointTest {
     @Test
     void edgeRewrittenByTheRequestThatDeletesItsEndIsRefused() {
         var environment = Environment.system();
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = TestStores.open(new MemoryDisk(environment.clock()), environment)) {
             var schema = "node P { name: String @key } edge K: P -> P { since: I64? }";
             var graph =
                     new Graphs(store, environment)

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 
 /** The storages for tests of graphs. */
@@ -17,7 +18,8 @@ public enum StoreKind {
     MEMORY {
         @Override
         Store open(Path folder) {
-            return Stores.open(new MemoryDisk(Environment.system().clock()), Environment.system());
+            return TestStores.open(
+                    new MemoryDisk(Environment.system().clock()), Environment.system());
         }
     };
 

@@ -18,10 +18,10 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Fixture implements AutoCloseable {
         environment = node.environment();
         clock = environment.clock();
         disk = new MemoryDisk(clock);
-        store = Stores.open(disk, environment);
+        store = TestStores.open(disk, environment);
         operations = new Operations(store, environment);
         schedules = new Schedules(operations);
     }

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class PackagedNode implements AutoCloseable {
     private List<String> prefix = List.of();
     private @Nullable Process process;
     private String url = "";
+    private int port;
 
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
@@ -74,6 +76,11 @@ public final class PackagedNode implements AutoCloseable {
     /** Sets an environment variable for the next starts. */
     public void set(String name, String value) {
         environment.put(name, value);
+    }
+
+    /** Lets the next starts listen on the port of this one. */
+    public void keepPort() {
+        port = URI.create(url).getPort();
     }
 
     /** Sets words that come before the command of the next starts. They must keep the process. */
@@ -118,7 +125,13 @@ public final class PackagedNode implements AutoCloseable {
             Files.writeString(log, "");
             var command = new ArrayList<>(prefix);
             command.addAll(
-                    List.of(launcher.toString(), "up", "--port", "0", "--data", data.toString()));
+                    List.of(
+                            launcher.toString(),
+                            "up",
+                            "--port",
+                            Integer.toString(port),
+                            "--data",
+                            data.toString()));
             command.addAll(flags);
             ProcessBuilder builder =
                     new ProcessBuilder(command)

@@ -15,7 +15,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ManyGraphsTest {
     private static final String ENDLESS = ROWS + "RETURN count(*)";
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final Graphs graphs = new Graphs(store, environment);
 
     @AfterEach

@@ -19,7 +19,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class QueryFixture implements AutoCloseable {
     }
 
     private void open() {
-        store = Stores.open(disk, environment);
+        store = TestStores.open(disk, environment);
         graphs = new Graphs(store, environment);
         queries =
                 new Queries(

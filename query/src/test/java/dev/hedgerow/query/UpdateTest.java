@@ -21,7 +21,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class UpdateTest {
             """;
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private Queries queries;
     private Graph graph;
 

@@ -10,6 +10,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -26,7 +27,19 @@ public record NodeCertificate(
 
     private static final char[] PASSWORD = {'-'};
 
-    KeyManager keyManager() {
+    /** Presents this certificate, and trusts only its authority. */
+    public SSLContext tls() {
+        try {
+            var context = SSLContext.getInstance("TLSv1.3");
+            context.init(
+                    new KeyManager[] {keyManager()}, new TrustManager[] {trustManager()}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw unusable(e);
+        }
+    }
+
+    private KeyManager keyManager() {
         try {
             KeyStore keys = store();
             keys.setKeyEntry("node", key, PASSWORD, new Certificate[] {certificate});
@@ -38,7 +51,7 @@ public record NodeCertificate(
         }
     }
 
-    TrustManager trustManager() {
+    private TrustManager trustManager() {
         try {
             KeyStore trusted = store();
             trusted.setCertificateEntry("authority", authority);

@@ -8,23 +8,24 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.rpc.PeerRpcType;
+import dev.hedgerow.raft.transport.TlsTransport;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -35,32 +36,34 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part of a log that Apache Ratis replicates over gRPC. The port of Ratis also has the
- * requests of {@link #transport}.
+ * This node's part of a log that Apache Ratis replicates. Its messages use the {@link #transport}.
  */
 public final class RatisLog implements ReplicatedLog {
     private final RaftGroupOptions options;
     private final RaftGroupId groupId;
-    private final GrpcTransport transport;
+    private final TlsTransport transport;
+    private final Environment environment;
+    private final Map<InstanceId, String> addresses;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final LogListener listener;
     private final GroupMembers members;
     private volatile @Nullable RaftServer server;
-    private volatile boolean isClosed;
+    private volatile @Nullable RatisStateMachine machine;
 
     public RatisLog(RaftGroupOptions options, Environment environment, LogListener listener) {
         this.options = options;
         this.listener = listener;
         this.groupId = RaftGroupId.valueOf(options.group());
         this.members = new GroupMembers(this, environment.clock());
+        this.environment = environment;
+        this.addresses = new ConcurrentHashMap<>(options.addresses());
         this.transport =
-                new GrpcTransport(
-                        options.self(), options.certificate(), this::address, environment);
+                new TlsTransport(
+                        options.self(), options.certificate().tls(), this::address, environment);
     }
 
     /** Requests between the nodes, which work as soon as the log is started. */
@@ -84,24 +87,22 @@ public final class RatisLog implements ReplicatedLog {
     }
 
     private Optional<String> address(InstanceId node) {
-        RaftServer started = server;
-        RaftPeer peer = null;
+        return Optional.ofNullable(addresses.get(node));
+    }
+
+    private void learn(RaftPeer peer) {
+        addresses.put(node(peer.getId()), peer.getAddress());
+    }
+
+    private List<InstanceId> otherVoters() {
         try {
-            peer =
-                    started == null
-                            ? null
-                            : started.getDivision(groupId)
-                                    .getRaftConf()
-                                    .getPeer(
-                                            RaftPeerId.valueOf(node.value()),
-                                            RaftPeerRole.FOLLOWER,
-                                            RaftPeerRole.LISTENER);
-        } catch (IOException _) {
-            // the group has removed this node, which can still ask why
+            return membership().voters().getFirst().stream()
+                    .filter(node -> !node.equals(options.self()))
+                    .toList();
+        } catch (HedgerowException _) {
+            // the group has removed this node
+            return List.of();
         }
-        return peer == null
-                ? Optional.ofNullable(options.addresses().get(node))
-                : Optional.of(peer.getAddress());
     }
 
     private RaftServer.Division division(RaftServer started) {
@@ -139,26 +140,13 @@ public final class RatisLog implements ReplicatedLog {
 
     @Override
     public void start(StateMachine stateMachine) {
-        requireFreePort();
-        NodeCertificate certificate = options.certificate();
-        var parameters = new Parameters();
-        GrpcConfigKeys.TLS.setConf(
-                parameters,
-                GrpcTlsConfig.newBuilder()
-                        .setKeyManager(certificate.keyManager())
-                        .setTrustManager(certificate.trustManager())
-                        .setMutualTls(true)
-                        // the distribution has no native library for TLS
-                        .setSslProvider(SslProvider.JDK)
-                        .build());
+        transport.listen(options.port());
         var machine =
                 new RatisStateMachine(
                         stateMachine, new LogRetention(options.keptBytes()), listener);
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                (builder, _) ->
-                        builder.addService(transport.service())
-                                .intercept(new AppendInterceptor(this::appendFailed)));
+        var rpc =
+                new PeerRpcType.Context(
+                        transport, options.port(), environment, this::learn, machine::appendFailed);
         try {
             boolean first =
                     !Files.isDirectory(options.folder().resolve(options.group().toString()));
@@ -169,38 +157,22 @@ public final class RatisLog implements ReplicatedLog {
                             .setServerId(RaftPeerId.valueOf(options.self().value()))
                             .setStateMachine(machine)
                             .setProperties(RatisSettings.of(options))
-                            .setParameters(parameters)
+                            .setParameters(rpc.parameters())
                             .setGroup(RaftGroup.valueOf(groupId, firstMembers()))
                             .setOption(first ? StartupOption.FORMAT : StartupOption.RECOVER)
                             .build();
             machine.termFrom(() -> division(built).getInfo().getCurrentTerm());
+            this.machine = machine;
             server = built;
             built.start();
+
+            transport.keepAlive(this::otherVoters);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
                     "The log in %s could not be opened on port %d: %s"
                             .formatted(options.folder(), options.port(), e.getMessage()));
-        }
-    }
-
-    private void appendFailed(String reason) {
-        if (!isClosed) {
-            ((RatisStateMachine) division().getStateMachine()).appendFailed(reason);
-        }
-    }
-
-    /** Ratis ends the process without a message if it cannot listen. */
-    private void requireFreePort() {
-        try (var _ = new ServerSocket(options.port())) {
-            // it is free
-        } catch (IOException e) {
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.INVALID_CONFIGURATION,
-                    "Cannot listen on port %d for the other nodes of the cluster (%s): stop the program that uses it. A member keeps its address"
-                            .formatted(options.port(), e.getMessage()));
         }
     }
 
@@ -245,7 +217,11 @@ public final class RatisLog implements ReplicatedLog {
                         .setType(RaftClientRequest.writeRequestType())
                         .build();
         try {
-            RaftClientReply reply = started.submitClientRequestAsync(request).join();
+            // the server would pass the request to another thread first
+            RaftClientReply reply =
+                    ((RaftClientAsynchronousProtocol) started.getDivision(groupId))
+                            .submitClientRequestAsync(request)
+                            .join();
             if (reply.isSuccess()) {
                 return Outcome.APPLIED;
             }
@@ -286,7 +262,8 @@ public final class RatisLog implements ReplicatedLog {
 
     @Override
     public void close() {
-        isClosed = true;
+        Optional.ofNullable(machine).ifPresent(RatisStateMachine::expectClose);
+        transport.close();
         RaftServer started = server;
         if (started != null) {
             try {
@@ -296,6 +273,5 @@ public final class RatisLog implements ReplicatedLog {
                         e, Failure.INPUT_OUTPUT, "The replicated log could not be closed");
             }
         }
-        transport.close();
     }
 }

@@ -1,11 +1,10 @@
 package dev.hedgerow.raft;
 
-import dev.hedgerow.raft.rpc.PromptRpcType;
+import dev.hedgerow.raft.rpc.PeerRpcType;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -19,7 +18,6 @@ final class RatisSettings {
     private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf("2MB");
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("8MB");
     private static final SizeInBytes CACHE = SizeInBytes.valueOf("16MB");
-    private static final SizeInBytes MESSAGE_MAX = SizeInBytes.valueOf("64MB");
 
     /** After so many entries the log drops what it does not need any more. */
     private static final int TRUNCATE_ENTRIES = 64;
@@ -42,30 +40,43 @@ final class RatisSettings {
     /** How long a new node can take for its first entries, also on a busy machine. */
     private static final TimeDuration STAGING_MAX = TimeDuration.valueOf(20, TimeUnit.SECONDS);
 
-    /** Pauses before a follower that does not answer is asked again, with their numbers. */
-    private static final String RETRIES = "1ms,10,100ms,50,500ms,1000000";
+    /** Ratis closes itself after a longer pause of the process, and the node would not notice. */
+    private static final TimeDuration PAUSE_MAX = TimeDuration.valueOf(36_500, TimeUnit.DAYS);
+
+    /**
+     * How long a leader that has lost its majority starts no election. If only it has the newest
+     * entry, no other node can win one meanwhile.
+     */
+    private static final TimeDuration STEP_DOWN_WAIT =
+            TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS);
+
+    /** No request is repeated, so answers need not be kept. */
+    private static final TimeDuration ANSWERS_KEPT = TimeDuration.valueOf(5, TimeUnit.SECONDS);
 
     private RatisSettings() {}
 
     static RaftProperties of(RaftGroupOptions options) {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(options.folder().toFile()));
-        // its followers learn at once that an entry is committed
-        RaftConfigKeys.Rpc.setType(properties, new PromptRpcType());
-        GrpcConfigKeys.Server.setPort(properties, options.port());
-        GrpcConfigKeys.setMessageSizeMax(properties, MESSAGE_MAX);
+        RaftConfigKeys.Rpc.setType(properties, new PeerRpcType());
         log(properties);
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ELECTION_MIN);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ELECTION_MAX);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, FIRST_MIN);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, FIRST_MAX);
         RaftServerConfigKeys.setStagingTimeout(properties, STAGING_MAX);
+        RaftServerConfigKeys.setCloseThreshold(properties, PAUSE_MAX);
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, STEP_DOWN_WAIT);
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, ANSWERS_KEPT);
         return properties;
     }
 
     private static void log(RaftProperties properties) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, TRUNCATE_ENTRIES);
+        // an entry counts only after its sync, whatever the defaults of a later version are
+        RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
+        RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         // one sync for each entry instead of two; followers get the commit index anyway
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, WRITE_BUFFER);
@@ -74,10 +85,9 @@ final class RatisSettings {
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, CACHE);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(
-                properties, TimeDuration.valueOf(0, TimeUnit.MILLISECONDS));
+        // one request at a time appends, so Ratis need not queue them
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, APPEND_MAX);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, RETRIES);
     }
 }

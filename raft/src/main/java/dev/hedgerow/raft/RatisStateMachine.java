@@ -42,6 +42,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final EntryParts parts = new EntryParts();
     private final LogRetention logRetention;
     private volatile boolean failed;
+    private volatile boolean isClosed;
 
     /** The folder with the files of the log. */
     private @Nullable File current;
@@ -80,7 +81,7 @@ final class RatisStateMachine extends BaseStateMachine {
             RoleInfoProto role, TermIndex firstAvailable) {
         LOG.log(
                 Level.WARNING,
-                "This node was stopped for too long: the log begins at entry {0} now",
+                "This node is too far behind: the log begins at entry {0} now",
                 firstAvailable.getIndex());
         listener.outdated();
         return new CompletableFuture<>();
@@ -125,9 +126,22 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /** The entries of the leader cannot be added to the log any more. */
-    void appendFailed(String reason) {
-        fail(new IllegalStateException(reason), "This node cannot follow the leader any more");
+    void appendFailed(Throwable cause) {
+        if (!isClosed) {
+            fail(cause, "This node cannot follow the leader any more");
+        }
     }
+
+    /**
+     * The log is closed on purpose, so requests that fail from now on are no failure of the node.
+     */
+    void expectClose() {
+        isClosed = true;
+    }
+
+/** Ratis closes its part of the group by itself after a removal, and after an unexpected exception. */
+@Override public void close() { if (!isClosed) {
+listener.failed(HedgerowException.of(Failure.WRONG_STATE, "The replicated log has stopped: this node was removed from the cluster, or an error before this message is the cause")); } }
 
     /**
      * Ratis has written the members to a file before, and ignores a failure. The next start reads

@@ -9,19 +9,9 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,10 +81,8 @@ class GroupMembersTest {
         }
     }
 
-    /** An entry that fails makes Ratis refuse all later ones too. */
     @Test
-    void nodeThatCannotFollowReportsItCountsForNoMajorityAndFollowsAfterAStart()
-            throws IOException {
+    void nodeThatRunsAndDoesNotFollowCountsForNoMajority() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
             write(cluster.store(0), 1);
@@ -102,53 +90,24 @@ class GroupMembersTest {
             List<GroupMember> others =
                     leader.members().all().stream().filter(each -> !each.isLeader()).toList();
             int stuck = number(others.getFirst());
-            RaftServer server = cluster.ratis(stuck).server();
-            assertThatThrownBy(() -> server.appendEntriesAsync(invalid(cluster, stuck)).join())
-                    .hasMessageContaining("last term");
+            cluster.ratis(stuck)
+                    .transport()
+                    .serve(
+                            "raft-append",
+                            (_, _) -> {
+                                throw HedgerowException.of(
+                                        Failure.UNAVAILABLE, "The disk does not answer");
+                            });
             write(cluster.store(number(others.getLast())), 2);
             assertThatThrownBy(() -> leader.members().remove(others.getLast().node(), _ -> true))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE));
-            assertThat(cluster.failure(stuck).orElseThrow())
-                    .hasMessageContaining("cannot follow the leader");
 
             cluster.close(stuck);
             cluster.open(stuck);
             assertThat(has(cluster, stuck, 2)).isTrue();
         }
-    }
-
-    /** A request with an entry that is older than the one before it. */
-    private static AppendEntriesRequestProto invalid(TestCluster cluster, int follower) {
-        LogStatus status = cluster.leader().status();
-        var ids =
-                RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(id(cluster.leader().membership().self()))
-                        .setReplyId(id(TestCluster.node(follower)))
-                        .setRaftGroupId(
-                                RaftGroupIdProto.newBuilder()
-                                        .setId(cluster.ratis(follower).group().toByteString()));
-        var entry =
-                LogEntryProto.newBuilder()
-                        .setTerm(status.term() - 1)
-                        .setIndex(status.committed() + 1)
-                        .setStateMachineLogEntry(
-                                StateMachineLogEntryProto.newBuilder()
-                                        .setClientId(ClientId.randomId().toByteString()));
-        return AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(ids)
-                .setLeaderTerm(status.term())
-                .setPreviousLog(
-                        TermIndexProto.newBuilder()
-                                .setTerm(status.term())
-                                .setIndex(status.committed()))
-                .addEntries(entry)
-                .build();
-    }
-
-    private static ByteString id(InstanceId node) {
-        return ByteString.copyFromUtf8(node.value());
     }
 
     private static int number(GroupMember member) {

@@ -17,9 +17,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Nodes in one process, with their logs on disk and their requests over TCP with TLS. */
@@ -32,7 +32,7 @@ final class TestCluster implements AutoCloseable {
     private final Map<InstanceId, String> addresses = new HashMap<>();
     private final Map<InstanceId, Store> stores = new TreeMap<>();
     private final Map<InstanceId, RatisLog> logs = new HashMap<>();
-    private final Map<InstanceId, HedgerowException> failures = new ConcurrentHashMap<>();
+private final Map<Integer, HedgerowException> failures = new ConcurrentHashMap<>();
 
     TestCluster(Path folder) {
         this.folder = folder;
@@ -44,12 +44,18 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts nodes that found the group. */
     void found(int nodes) {
+        foundWithOneRunning(nodes);
+        for (int i = 1; i < nodes; i++) {
+            open(i);
+        }
+    }
+
+    /** Starts only the first node of a new group. */
+    void foundWithOneRunning(int nodes) {
         for (int i = 0; i < nodes; i++) {
             addresses.put(node(i), freeAddress());
         }
-        for (int i = 0; i < nodes; i++) {
-            open(i);
-        }
+        open(0);
     }
 
     private static String freeAddress() {
@@ -80,7 +86,7 @@ final class TestCluster implements AutoCloseable {
         var options =
                 new RaftGroupOptions(
                         log(number), group, node, addresses, isNew, certificate(node), 0);
-        var log = new RatisLog(options, environment, listener(node));
+        var log = new RatisLog(options, environment, listener(number));
         logs.put(node, log);
         stores.put(
                 node,
@@ -92,24 +98,14 @@ final class TestCluster implements AutoCloseable {
                         log.transport()));
     }
 
-    private LogListener listener(InstanceId node) {
-        return new LogListener() {
-            @Override
-            public void outdated() {}
+    private LogListener listener(int number) { return new LogListener() { @Override public void outdated() {}
 
-            @Override
-            public void failed(HedgerowException failure) {
-                failures.put(node, failure);
-            }
-        };
-    }
+@Override public void failed(HedgerowException failure) { failures.put(number, failure); } }; }
 
-    /** Why the log of a node cannot go on, if it has reported that. */
-    Optional<HedgerowException> failure(int number) {
-        return Optional.ofNullable(failures.get(node(number)));
-    }
+/** Why the log of a node cannot go on, if it has reported that. */
+Optional<HedgerowException> failure(int number) { return Optional.ofNullable(failures.get(number)); }
 
-    RatisLog ratis(int number) {
+RatisLog ratis(int number) {
         return Objects.requireNonNull(logs.get(node(number)));
     }
 

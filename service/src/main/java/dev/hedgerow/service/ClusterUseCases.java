@@ -2,8 +2,10 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
+import dev.hedgerow.cluster.ClusterStatus;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
+import dev.hedgerow.cluster.ReplicaStatus;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -53,6 +55,28 @@ public final class ClusterUseCases {
     public Members members(Principal principal) {
         authorizer.checkTenant(principal, AccessLevel.READ, "list the members of the cluster");
         return new Members(cluster().id(), cluster().members());
+    }
+
+    /** A replica, whose status is empty if its member does not answer. */
+    public record Replica(ClusterMember member, Optional<ReplicaStatus> status) {}
+
+    /** The range of all keys, with the state of its log before the replicas were asked. */
+    public record Range(String group, long term, long committed, List<Replica> replicas) {}
+
+    /**
+     * @throws HedgerowException WRONG_STATE if the node runs alone
+     */
+    public Range range(Principal principal) {
+        List<ClusterMember> members = members(principal).members();
+        ClusterStatus log = cluster().status();
+        return new Range(
+                cluster().id(),
+                log.term(),
+                log.committed(),
+                members.stream()
+                        .map(each ->
+                                new Replica(each, cluster().replica(new InstanceId(each.node()))))
+                        .toList());
     }
 
     /** Creates a token with which one node can join the cluster. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.simulation;
 
 import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.simulation.cluster.ClusterFaults;
@@ -109,7 +110,8 @@ public final class ClusterMachine {
         cluster.start();
     }
 
-    private List<Store> awaitStores() {
+    /** The stores of the running processes, as soon as they are open. */
+    public List<Store> awaitStores() {
         var stores = new ArrayList<Store>();
         for (ClusterNode<Store> node : cluster.nodes()) {
             while (node.program().isEmpty()) {
@@ -123,5 +125,19 @@ public final class ClusterMachine {
     @Override
     public String toString() {
         return cluster.nodes().toString();
+    }
+
+    /** Applying an entry depends only on the entry and the state, so all replicas are equal. */
+    public static void checkChecksums(List<Store> stores) {
+        CommitTimestamp at;
+        try (var now = stores.getFirst().snapshot()) {
+            at = now.stamp();
+        }
+        Store.Checksum first = stores.getFirst().checksum(at);
+        for (Store store : stores) {
+            Store.Checksum other = store.checksum(at);
+            InvariantViolation.unless(
+                    other.equals(first), "the replicas differ at %s: %s and %s", at, first, other);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation;
 
+import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseScenario;
@@ -24,7 +25,8 @@ public final class Scenarios {
                     new QueryScenario(),
                     new UpdateScenario(),
                     new LeaseScenario(),
-                    new ClusterScenario());
+                    new ClusterScenario(),
+                    new ConsistencyScenario());
 
     /** A strong reference, because the JDK drops unused loggers together with their level. */
     private static final Logger LOG = Logger.getLogger("dev.hedgerow");

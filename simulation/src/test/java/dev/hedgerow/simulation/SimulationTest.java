@@ -2,6 +2,7 @@ package dev.hedgerow.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseScenario;
@@ -167,6 +168,19 @@ final class SimulationTest {
             assertThat(workloadStatistics.unknown()).isPositive();
             assertThat(workloadStatistics.refused()).isPositive();
             assertThat(workloadStatistics.collected()).isPositive();
+        }
+    }
+
+    @Test
+    void K4_K5_K6_K7_clientsOfAllNodesSeeOneHistory() {
+        var statistics = play(new ConsistencyScenario(), CLUSTER_SEEDS);
+        if (statistics.plays() >= CLUSTER_SEEDS) {
+            assertThat(statistics.acknowledged())
+                    .as("writes")
+                    .isGreaterThan(15 * statistics.plays());
+            assertThat(statistics.recovered()).as("reads").isGreaterThan(15 * statistics.plays());
+            assertThat(statistics.replayed()).isGreaterThan(statistics.plays());
+            assertThat(statistics.unknown()).isPositive();
         }
     }
 

@@ -33,7 +33,8 @@ public interface Store extends AutoCloseable {
 
     /**
      * Starts a transaction on a thread that must not block. The function runs once, before this
-     * method returns, and its reads are limited to data in memory. The commit ends later.
+     * method returns, and its reads are limited to data in memory. The commit ends later. The
+     * function must meet the conditions of {@link TransactionOptions#withCheckedReads}.
      *
      * @param callback called exactly once with the outcome, on another thread; must not block
      * @throws WouldBlockException from the function; nothing was written, and the callback is not

@@ -14,11 +14,11 @@ import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.tables.access.ReadExecutor;
 import dev.hedgerow.tables.item.ItemKeys;
 import dev.hedgerow.tables.schema.TableCatalog;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class ReadBarrierTest {
 
         Cluster(Environment environment) {
             this.environment = environment;
-            Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+            Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
             var operations = new Operations(store, environment);
             direct = new Tables(store, operations, ReadBarrier.NONE, environment);
             for (int i = 0; i < RANGES; i++) {

@@ -8,9 +8,9 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class SystemTableTest {
     private static final int COUNT = 1200;
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final Ships ships = new Ships();
     private final Tables tables =
             new Tables(

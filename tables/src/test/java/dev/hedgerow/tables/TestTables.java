@@ -20,11 +20,11 @@ import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.tables.job.RecurringJob;
 import dev.hedgerow.tables.job.TableLifecycleJob;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ public final class TestTables implements AutoCloseable {
      */
     public TestTables(UnaryOperator<Store> before) {
         this.before = before;
-        store = Stores.open(disk, environment);
+        store = TestStores.open(disk, environment);
         start();
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Threads that send the requests of workloads, each to one node, also while it does not answer. */
@@ -61,11 +62,11 @@ final class Clients {
         running.forEach(Task::await);
     }
 
-    /** Reads everything at each node once more. */
-    void readAll(Workload workload) {
+    /** Repeats a read at each node until it answers. */
+    void readEverywhere(Predicate<Endpoint> read) {
         for (int node = 0; node < endpoints.size(); node++) {
             Deadline deadline = environment.clock().deadline(RECOVERY_MAX);
-            while (!workload.readAll(endpoints.get(node))) {
+            while (!read.test(endpoints.get(node))) {
                 InvariantViolation.unless(
                         !deadline.passed(environment.clock()),
                         "node %d has refused reads for %s, although all nodes run",

@@ -19,6 +19,8 @@ public enum Fault {
     REPLACE(false),
     /** SIGKILL of a node, then a start with monotonic clocks that show another time. */
     SHIFT_CLOCKS(true),
+    /** The wall clock of a running node jumps forward and back. It needs libfaketime. */
+    JUMP_CLOCK(false),
     /** A node and the others lose all packets to each other. */
     ISOLATE(true),
     /** No node reaches another one. */

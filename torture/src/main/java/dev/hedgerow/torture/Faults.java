@@ -8,9 +8,12 @@ import dev.hedgerow.packagednode.MemoryFileSystem;
 import dev.hedgerow.packagednode.NetworkNamespaces;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.simulation.InvariantViolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,17 +57,17 @@ final class Faults {
     /** Causes a fault, and returns when it has ended. Says what happened. */
     String cause(Fault fault) {
         int other = random.nextInt(PackagedCluster.size());
-        String ended = startEnded();
+
         int node = random.nextInt(4) == 0 ? other : leader(other);
-        return "%s%s at node %d%s"
+        return "%s at node %d%s"
                 .formatted(
-                        ended,
                         fault,
                         node,
                         switch (fault) {
                             case STOP -> stop(node);
                             case STOP_LEADER -> stopLeader();
                             case KILL, SHIFT_CLOCKS -> kill(node, fault == Fault.SHIFT_CLOCKS);
+                            case JUMP_CLOCK -> jumpClock(node);
                             case KILL_TWO -> killTwo(node);
                             case TRANSFER -> transfer(other);
                             case REPLACE -> replace(node);
@@ -74,16 +77,14 @@ final class Faults {
                         });
     }
 
-    /** Starts nodes that have ended by themselves, as a service manager does. */
-    private String startEnded() {
-        var ended = new StringBuilder();
+    /** Starts nodes that have ended by themselves, as a service manager does, and reports why. */
+    void startEnded(Consumer<String> progress) {
         for (int number = 0; number < PackagedCluster.size(); number++) {
             if (!node(number).isRunning()) {
-                ended.append("node %d had ended: %s; ".formatted(number, lastLine(number)));
+                progress.accept("node %d has ended: %s".formatted(number, lastLine(number)));
                 start(number);
             }
         }
-        return ended.toString();
     }
 
     private String lastLine(int number) {
@@ -144,6 +145,39 @@ final class Faults {
     private void start(int node) {
         node(node).start();
         endpoints.connect(node, node(node));
+    }
+
+    private String jumpClock(int node) {
+        var wall = new WallClock(node(node).data().resolveSibling("clock-" + node));
+        node(node).kill();
+        wall.start(node(node), () -> start(node));
+        String leads = random.nextInt(4) > 0 ? transfer(node) : "";
+        // the store follows a small step at once, and ignores a large one
+        List<Duration> offsets =
+                List.of(
+                        Duration.ofSeconds(random.nextInt(1, 10)),
+                        Duration.ofMinutes(-random.nextInt(1, 600)),
+                        Duration.ofDays(random.nextInt(1, 30)));
+        for (Duration offset : offsets) {
+            wall.set(offset);
+            sleep(1_500, 3_000);
+        }
+        wall.set(Duration.ZERO);
+        return "%s, by %s".formatted(leads, offsets);
+    }
+
+    /** Fails unless all members have the same data. */
+    void checkReplicas() {
+        var members = cluster.client(0, PATIENCE).cluster();
+        var first = members.checksum(cluster.id(0), Optional.empty());
+        for (int node = 1; node < PackagedCluster.size(); node++) {
+            var other = members.checksum(cluster.id(node), Optional.of(first.at()));
+            InvariantViolation.unless(
+                    other.crc().equals(first.crc()),
+                    "the replicas differ: %s and %s",
+                    first,
+                    other);
+        }
     }
 
     private String killTwo(int node) {

@@ -73,6 +73,9 @@ public final class Torture {
         Optional<String> obstacle = NetworkNamespaces.obstacle();
         Set<Fault> possible = EnumSet.copyOf(faults);
         possible.removeIf(fault -> fault.needsRoot() && obstacle.isPresent());
+        if (WallClock.library().isEmpty() && possible.remove(Fault.JUMP_CLOCK)) {
+            progress.accept("JUMP_CLOCK is left out. It needs 'apt-get install libfaketime'");
+        }
         progress.accept(
                 obstacle.map(cause ->
                                 "The nodes share this machine's network, so these faults are left out: %s. %s"
@@ -125,6 +128,7 @@ public final class Torture {
         var workloads = new ArrayList<Workload>(registers);
         workloads.add(new ListWorkload(environment));
         workloads.add(new TransferWorkload());
+        workloads.add(new SetWorkload());
         var clients = new Clients(environment, endpoints);
         workloads.forEach(workload -> workload.prepare(endpoints.get(0)));
         registers.forEach(workload -> clients.start(workload, 16, 8));
@@ -134,17 +138,24 @@ public final class Torture {
         var counts = new EnumMap<Fault, Integer>(Fault.class);
         Deadline end = environment.clock().deadline(time);
         long start = environment.clock().nanos();
+        environment.clock().sleep(CALM);
         try {
             while (!end.passed(environment.clock())) {
-                environment.clock().sleep(CALM);
+
                 Fault fault = deck.next();
                 String what = causes.cause(fault);
                 long seconds = Duration.ofNanos(environment.clock().nanos() - start).toSeconds();
                 progress.accept("%4d s  %s".formatted(seconds, what));
                 counts.merge(fault, 1, Integer::sum);
+                environment.clock().sleep(CALM);
+                
+                // otherwise the next restart would hide a node that does not recover
+                clients.readEverywhere(
+                        node -> { causes.startEnded(progress); return registers.getLast().read(node, environment.random()); });
             }
             clients.stop();
-            workloads.forEach(clients::readAll);
+            workloads.forEach(workload -> clients.readEverywhere(workload::readAll));
+            causes.checkReplicas();
             List<Workload.Size> sizes = workloads.stream().map(Workload::check).toList();
             return new Result(
                     sizes.stream().map(Workload.Size::toString).toList(),

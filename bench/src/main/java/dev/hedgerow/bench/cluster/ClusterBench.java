@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,6 +36,7 @@ public final class ClusterBench implements Benchmark {
     private static final Duration WARMING = Duration.ofSeconds(150);
 
     private static final Duration MEASURED = Duration.ofSeconds(8);
+    private static final int ROUNDS = 5;
     private static final int CONNECTIONS = 32;
     private static final List<Integer> WRITERS = List.of(1, 8, 64);
 
@@ -80,16 +82,21 @@ public final class ClusterBench implements Benchmark {
 
     private static void idle(PackagedCluster cluster, Report report) throws IOException {
         report.doing("an idle cluster");
+        var members = cluster.client(0, PATIENCE).cluster();
+        long entries = members.ranges().getFirst().committed();
         ENVIRONMENT.clock().sleep(SETTLING);
         List<PackagedNode> nodes = cluster.nodes();
         long before = processorNanos(nodes);
         ENVIRONMENT.clock().sleep(IDLE);
         double share = 100.0 * (processorNanos(nodes) - before) / IDLE.toNanos() / nodes.size();
+        entries = members.ranges().getFirst().committed() - entries;
         long most = 0;
         for (PackagedNode node : nodes) {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));
         }
-        report.line("idle: %.2f %% of a core a node, at most %d MiB resident", share, most);
+        report.line(
+                "idle: %.2f %% of a core a node, at most %d MiB resident, %.0f log entries a minute",
+                share, most, 60.0 * entries / SETTLING.plus(IDLE).toSeconds());
     }
 
     private static void puts(List<PackagedNode> nodes, Report report) throws InterruptedException {
@@ -102,12 +109,19 @@ public final class ClusterBench implements Benchmark {
                 nodes.stream().map(node -> URI.create(node.dynamodb().orElseThrow())).toList();
         var load = new PutLoad(urls, key);
         double _ = load.run(CONNECTIONS, WARMING);
-        long before = processorNanos(nodes);
-        double perSecond = load.run(CONNECTIONS, MEASURED);
-        double micros = (processorNanos(nodes) - before) / 1e3 / (perSecond * MEASURED.toSeconds());
+        var rates = new double[ROUNDS];
+        var micros = new double[ROUNDS];
+        for (int round = 0; round < ROUNDS; round++) {
+            long before = processorNanos(nodes);
+            rates[round] = load.run(CONNECTIONS, MEASURED);
+            micros[round] =
+                    (processorNanos(nodes) - before) / 1e3 / (rates[round] * MEASURED.toSeconds());
+        }
+        Arrays.sort(rates);
+        Arrays.sort(micros);
         report.line(
                 "PutItem, %d clients at %d nodes: %.0f/s, %.0f µs of processors of all nodes",
-                CONNECTIONS, nodes.size(), perSecond, micros);
+                CONNECTIONS, nodes.size(), rates[ROUNDS / 2], micros[ROUNDS / 2]);
     }
 
     private void commits(List<PackagedNode> alone, List<PackagedNode> together, Report report)

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /** PutItem requests to all nodes of a cluster at once. */
 public final class PutLoad {
@@ -45,7 +46,10 @@ public final class PutLoad {
             }
         }
         ENVIRONMENT.clock().sleep(SETTLING);
-        requests = this.nodes.stream().map(node -> TableRequests.puts(node.signer())).toList();
+        requests =
+                IntStream.range(0, nodes.size())
+                        .mapToObj(i -> TableRequests.smallPuts(this.nodes.get(i).signer(), i))
+                        .toList();
     }
 
     /**

@@ -65,9 +65,21 @@ record TableRequests(String name, List<byte[]> bytes) {
     }
 
     /** Writes of single items. */
-    static TableRequests puts(Signer signer) {
+    private static TableRequests puts(Signer signer) {
         var random = new Random(2);
         return of(signer, "PutItem", "PutItem", _ -> put(random.nextInt(KEYS)));
+    }
+
+    /** Writes of items with 200 bytes. Each seed gives another order of the keys. */
+    static TableRequests smallPuts(Signer signer, int seed) {
+        var random = new Random(seed);
+        String item =
+                "{\"TableName\":\"single\",\"Item\":{\"id\":{\"S\":\"key-%d\"},\"t\":{\"S\":\"%s\"}}}";
+        return of(
+                signer,
+                "PutItem",
+                "PutItem",
+                _ -> item.formatted(random.nextInt(KEYS), "x".repeat(200)));
     }
 
     private static TableRequests of(

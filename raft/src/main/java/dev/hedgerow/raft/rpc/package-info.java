@@ -1,4 +1,7 @@
-/** The transport of the log, which tells followers at once that an entry is committed. */
+/**
+ * The messages of Apache Ratis as requests of a {@link dev.hedgerow.consensus.PeerTransport}. The
+ * bodies are the protocol buffers of Ratis.
+ */
 @NullMarked
 package dev.hedgerow.raft.rpc;
 

@@ -3,6 +3,7 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.JoinRequest;
+import dev.hedgerow.cluster.ReplicaStatus;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -14,7 +15,7 @@ import dev.hedgerow.service.Principal;
 import java.util.HexFormat;
 import java.util.List;
 
-/** REST routes for the members of the cluster, {@code /v1/cluster}. */
+/** REST routes for the members and the ranges of the cluster. */
 final class ClusterRoutes {
     private static final int CRC_DIGITS = 8;
 
@@ -27,6 +28,7 @@ final class ClusterRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get("/v1/cluster", this::members),
+                Route.get("/v1/ranges", this::ranges),
                 Route.post("/v1/cluster/tokens", this::createToken),
                 Route.post("/v1/cluster/join", this::join),
                 Route.post("/v1/cluster/leader", this::transfer),
@@ -43,6 +45,30 @@ final class ClusterRoutes {
 
     private Reply members(Call call) {
         return shown(cluster().members(restContext.caller(call.allowQueryParameters())));
+    }
+
+    private Reply ranges(Call call) {
+        var range = cluster().range(restContext.caller(call.allowQueryParameters()));
+        List<Cluster.Replica> replicas =
+                range.replicas().stream().map(each -> replica(each, range.committed())).toList();
+        return Reply.ok(
+                new Cluster.Ranges(
+                        List.of(
+                                new Cluster.Range(
+                                        range.group(),
+                                        range.term(),
+                                        range.committed(),
+                                        replicas))));
+    }
+
+    private static Cluster.Replica replica(ClusterUseCases.Replica replica, long committed) {
+        Cluster.Member member = member(replica.member());
+        return new Cluster.Replica(
+                member.node(),
+                member.address(),
+                member.role(),
+                replica.status().map(status -> Math.max(0, committed - status.applied())),
+                replica.status().map(ReplicaStatus::bytes));
     }
 
     private Reply createToken(Call call) {

@@ -870,6 +870,14 @@ paths:
       responses:
         "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/ranges:
+    get:
+      tags: [cluster]
+      operationId: listRanges
+      description: The ranges of the store with their replicas. A cluster has one range, with all keys.
+      responses:
+        "200": {description: The ranges, content: {application/json: {schema: {$ref: "#/components/schemas/Ranges"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/cluster/tokens:
     post:
       tags: [cluster]
@@ -2165,6 +2173,31 @@ components:
               address: {type: string, description: "For other nodes, `HOST:PORT`"}
               role: {enum: [leader, voter, learner]}
               silentMillis: {type: integer, description: "The time since its last answer to the leader"}
+    Ranges:
+      type: object
+      required: [ranges]
+      properties:
+        ranges:
+          type: array
+          items:
+            type: object
+            required: [group, term, committed, replicas]
+            properties:
+              group: {type: string, description: The Raft group that owns the range}
+              term: {type: integer, description: Grows with every election}
+              committed: {type: integer, description: The index of the newest committed log entry}
+              replicas:
+                type: array
+                items:
+                  type: object
+                  description: Without `behind` and `bytes` if the member does not answer
+                  required: [node, address, role]
+                  properties:
+                    node: {type: string}
+                    address: {type: string}
+                    role: {enum: [leader, voter, learner]}
+                    behind: {type: integer, description: The committed log entries that it has not applied}
+                    bytes: {type: integer, description: Its approximate size on disk}
     JoinToken:
       type: object
       required: [token, expiresAt]

@@ -421,6 +421,7 @@ class OpenapiLiveTest {
             recorded(
                     "checksumMember",
                     server.get("/v1/cluster/members/%s/checksum".formatted(node)));
+            recorded("listRanges", server.get("/v1/ranges"));
             recorded("createJoinToken", server.post("/v1/cluster/tokens", ""));
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";

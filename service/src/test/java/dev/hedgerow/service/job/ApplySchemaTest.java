@@ -31,7 +31,7 @@ import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ class ApplySchemaTest {
 
     /** Several processes, one after another, on one store. */
     private final class Site implements AutoCloseable {
-        final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+        final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
         final Graph graph;
         final InstanceId instance = new Ids(environment).instance();
         private long incarnation;

@@ -19,7 +19,7 @@ import dev.hedgerow.operations.RunnerFailpoint;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class ApplySchemaToGraphsTest {
 
     /** Five graphs that match, of which one has an incompatible schema, and one that does not. */
     private final class Site implements AutoCloseable {
-        final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+        final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
         final Graphs graphs = new Graphs(store, environment);
         final Operations operations = new Operations(store, environment);
         final InstanceId instance = new Ids(environment).instance();

@@ -7,7 +7,7 @@ import dev.hedgerow.graph.Graphs.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.MemoryDisk;
-import dev.hedgerow.store.Stores;
+import dev.hedgerow.testsupport.TestStores;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class GraphPatternTest {
     @Test
     void matchingGraphsAreFoundPageByPage() {
         var environment = Environment.system();
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = TestStores.open(new MemoryDisk(environment.clock()), environment)) {
             var graphs = new Graphs(store, environment);
             for (String name : List.of("b", "cust", "cust.z", "cust/1", "cust/2", "cust/3", "d")) {
                 graphs.create(new CreateGraph("t", name, "node A { a: String }", "a.pg", "ann"));

@@ -2,7 +2,6 @@ package dev.hedgerow.simulation.store;
 
 import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulation.ClusterMachine;
 import dev.hedgerow.simulation.InvariantViolation;
@@ -147,20 +146,6 @@ final class ClusterWorkload {
                         () -> watcher.seen().equals(newest));
             }
         }
-        checkChecksums(stores);
-    }
-
-    /** Applying an entry depends only on the entry and the state, so all replicas are equal. */
-    private static void checkChecksums(List<Store> stores) {
-        CommitTimestamp at;
-        try (var now = stores.getFirst().snapshot()) {
-            at = now.stamp();
-        }
-        Store.Checksum first = stores.getFirst().checksum(at);
-        for (Store store : stores) {
-            Store.Checksum other = store.checksum(at);
-            InvariantViolation.unless(
-                    other.equals(first), "the replicas differ at %s: %s and %s", at, first, other);
-        }
+        ClusterMachine.checkChecksums(stores);
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.store.cluster;
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Transactions on a node of a cluster. The function of a transaction runs on this node, at a
@@ -146,6 +148,13 @@ public final class ClusterCoordinator implements TransactionCoordinator {
 
     @Override
     public VersionedReader read(Deadline deadline) {
+        // the leader sends no request, so its reads need not wait for each other
+        Optional<CommitTimestamp> here =
+                state.leader() instanceof Leadership own ? own.stamp() : Optional.empty();
+        if (here.isPresent()) {
+            time.lead();
+            return state.replica().readers().at(here.get());
+        }
         // a watch can fire here for an entry that the leader has not applied yet
         long seen = state.replica().applied().index();
         Optional<ReadTimestamp> read = timestamps.get(deadline);
@@ -174,6 +183,14 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     }
 
     @Override
+    public Optional<VersionedReader> readAppliedInMemory() {
+        // the first session needs a request
+        return isLeading() || sessions.newest().isEmpty()
+                ? Optional.empty()
+                : Optional.of(state.replica().readers().nowInMemory());
+    }
+
+    @Override
     public VersionedReader readInMemory() {
         ReadTimestamp read =
                 sessions.newest()
@@ -195,43 +212,56 @@ public final class ClusterCoordinator implements TransactionCoordinator {
             return;
         }
         Session session = current.get();
+        if (session.leader() instanceof Leadership here) {
+            submitHere(proposal, session, here, deadline);
+        } else if (session.queue().isFull()) {
+            proposal.decide(
+                    new Verdict.Failed(
+                            HedgerowException.of(
+                                    Failure.OVERLOADED,
+                                    "Too many transactions wait for the leader; nothing was written, try again")));
+        } else {
+            submitRemote(proposal, session, deadline);
+        }
+    }
+
+    private void submitHere(
+            Proposal proposal, Session session, Leadership here, Deadline deadline) {
         TransactionId id = session.next();
         state.expect(id);
-        if (session.leader() instanceof Leadership here) {
-            Runnable resolve =
-                    () ->
-                            environment
-                                    .threads()
-                                    .start(
-                                            "store-outcome",
-                                            () -> resolve(proposal, session, id, deadline));
-            boolean queued =
-                    here.submit(
-                            new Proposal(
-                                    proposal.reads(),
-                                    proposal.writes(),
-                                    id,
-                                    verdict ->
-                                            Leadership.decided(verdict)
-                                                    .ifPresentOrElse(
-                                                            known -> finish(proposal, id, known),
-                                                            resolve)));
-            if (!queued) {
-                resolve.run();
-            }
-            return;
+        Runnable resolve = () -> startResolve(proposal, session, id, deadline);
+        Consumer<Verdict> callback =
+                verdict ->
+                        Leadership.decided(verdict)
+                                .ifPresentOrElse(known -> finish(proposal, id, known), resolve);
+        if (!here.submit(new Proposal(proposal.reads(), proposal.writes(), id, callback))) {
+            resolve.run();
         }
-        Optional<Verdict> verdict =
-                session.propose(new ProposedTransaction(id, proposal.reads(), proposal.writes()));
-        if (verdict.isEmpty()) {
-            resolve(proposal, session, id, deadline);
-            return;
-        }
-        if (verdict.get() instanceof Verdict.Accepted(var stamp)) {
-            // the layers above read their own commits from this node's state
-            var _ = state.awaitVisible(stamp, deadline);
-        }
-        finish(proposal, id, verdict.get());
+    }
+
+    private void submitRemote(Proposal proposal, Session session, Deadline deadline) {
+        TransactionId id = session.next();
+        state.expect(id);
+        Consumer<Optional<Verdict>> callback =
+                verdict -> {
+                    if (verdict.isEmpty()) {
+                        startResolve(proposal, session, id, deadline);
+                        return;
+                    }
+                    if (verdict.get() instanceof Verdict.Accepted(var stamp)) {
+                        // the layers above read their own commits from this node's state
+                        var _ = state.awaitVisible(stamp, deadline);
+                    }
+                    finish(proposal, id, verdict.get());
+                };
+        session.queue()
+                .propose(
+                        new ProposedTransaction(id, proposal.reads(), proposal.writes()), callback);
+    }
+
+    private void startResolve(
+            Proposal proposal, Session lost, TransactionId id, Deadline deadline) {
+        environment.threads().start("store-outcome", () -> resolve(proposal, lost, id, deadline));
     }
 
     private void finish(Proposal proposal, TransactionId id, Verdict verdict) {

@@ -16,8 +16,14 @@ import java.util.function.Supplier;
 final class LeaderRequests {
     static final String SERVICE = "store";
 
-    /** After this time, the node asks who leads now. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** Shorter than the wait of a new leader, so that a request to a lost one delays nothing. */
+    private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
+
+    /** After this time, the node learns the outcomes from the log. */
+    private static final Duration PROPOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** A session begins after all entries before it, which can be large or wait for a slow disk. */
+    private static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(4);
 
     // the kinds of requests
     private static final int READ = 0;
@@ -105,11 +111,11 @@ final class LeaderRequests {
 
     /** The leader on another node. A request without an answer has an empty result. */
     record Remote(PeerTransport transport, InstanceId node) implements Leader {
-        private Optional<MessageReader> ask(MessageWriter request) {
+        private Optional<MessageReader> ask(MessageWriter request, Duration timeout) {
             try {
                 return Optional.of(
                         new MessageReader(
-                                transport.request(node, SERVICE, request.message(), TIMEOUT)));
+                                transport.request(node, SERVICE, request.message(), timeout)));
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.UNAVAILABLE) {
                     return Optional.empty();
@@ -120,7 +126,7 @@ final class LeaderRequests {
 
         @Override
         public Optional<ReadTimestamp> read() {
-            return ask(message(READ))
+            return ask(message(READ), READ_TIMEOUT)
                     .filter(in -> in.integer() == TIMESTAMP)
                     .map(in ->
                             new ReadTimestamp(
@@ -129,7 +135,7 @@ final class LeaderRequests {
 
         @Override
         public SessionStart begin(InstanceId self, long session) {
-            Optional<MessageReader> answer = ask(message(BEGIN).number(session));
+            Optional<MessageReader> answer = ask(message(BEGIN).number(session), BEGIN_TIMEOUT);
             if (answer.isEmpty()) {
                 return new SessionStart.NoLeader();
             }
@@ -153,7 +159,7 @@ final class LeaderRequests {
                                                             .number(each.id().number()),
                                                     each.reads(),
                                                     each.writes()));
-            return ask(request)
+            return ask(request, PROPOSE_TIMEOUT)
                     .map(in -> in.all(Remote::verdict))
                     .orElseGet(() -> NONE.propose(transactions));
         }

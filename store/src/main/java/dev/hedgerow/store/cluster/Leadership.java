@@ -11,6 +11,7 @@ import dev.hedgerow.store.commit.OldestWork;
 import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import dev.hedgerow.store.commit.Sequencer;
+import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.log.TransactionId;
 import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
@@ -83,13 +84,21 @@ final class Leadership implements Leader {
         return clock.nanos() - heard.getOrDefault(node, begun) > time.toNanos();
     }
 
-    @Override
-    public Optional<ReadTimestamp> read() {
+    /** The timestamp of {@link #read}, for a transaction of this node. */
+    Optional<CommitTimestamp> stamp() {
+        return confirmed().map(EntryLog.Position::stamp);
+    }
+
+    private Optional<EntryLog.Position> confirmed() {
         var newest = replica.applied();
         // the lease is checked last: until now, no other leader has acknowledged anything
-        return lease.isValid(term)
-                ? Optional.of(new ReadTimestamp(newest.stamp(), newest.index(), clock.instant()))
-                : Optional.empty();
+        return lease.isValid(term) ? Optional.of(newest) : Optional.empty();
+    }
+
+    @Override
+    public Optional<ReadTimestamp> read() {
+        return confirmed()
+                .map(newest -> new ReadTimestamp(newest.stamp(), newest.index(), clock.instant()));
     }
 
     @Override

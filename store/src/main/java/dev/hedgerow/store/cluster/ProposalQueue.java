@@ -1,99 +1,133 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.commit.Proposal.Verdict;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
- * Sends the transactions of this node to a leader on another one. Transactions that wait for a
- * request travel together, because each request costs more than its content. The thread of a
- * transaction that waits sends the request.
+ * Sends the transactions of a session to a leader on another node. Transactions that wait travel
+ * together, because each request costs more than its content. No caller blocks.
+ *
+ * <p>The first missing verdict ends the session. Later transactions are not sent any more, so they
+ * do not wait for a lost leader one request after the other.
  */
 final class ProposalQueue {
     /** With two requests, the leader has work while an answer travels. */
     private static final int IN_FLIGHT_MAX = 2;
 
+    private static final int QUEUE_MAX = 16_384;
     private static final int TRANSACTIONS_MAX = 256;
     private static final long BYTES_MAX = 4L << 20;
 
+    /** After a request with as many transactions, more are likely to arrive soon. */
+    private static final int BUSY_MIN = 3;
+
+    private static final Duration LINGER = Duration.ofMillis(1);
+
     private final Leader leader;
+    private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition answered = lock.newCondition();
     private final Queue<Entry> queue = new ArrayDeque<>();
     private int inFlight;
 
-    private static final class Entry {
-        private final ProposedTransaction transaction;
-        private Optional<Verdict> verdict = Optional.empty();
-        private boolean isSent;
-        private boolean isAnswered;
+    /** Whether a thread is about to take the transactions in the queue. */
+    private boolean isScheduled;
 
-        Entry(ProposedTransaction transaction) {
-            this.transaction = transaction;
-        }
-    }
+    private volatile boolean isBusy;
+    private volatile boolean hasEnded;
 
-    ProposalQueue(Leader leader) {
+    private record Entry(ProposedTransaction transaction, Consumer<Optional<Verdict>> callback) {}
+
+    ProposalQueue(Leader leader, Environment environment) {
         this.leader = leader;
+        this.environment = environment;
     }
 
-    /** The verdict of the leader; empty if the log decides. */
-    Optional<Verdict> propose(ProposedTransaction transaction) {
-        var own = new Entry(transaction);
+    boolean isFull() {
         lock.lock();
         try {
-            queue.add(own);
-            while (!own.isAnswered) {
-                if (!own.isSent && inFlight < IN_FLIGHT_MAX) {
-                    send(next());
-                } else {
-                    answered.awaitUninterruptibly();
-                }
-            }
-            return own.verdict;
+            return queue.size() >= QUEUE_MAX;
         } finally {
             lock.unlock();
         }
     }
 
-    private List<Entry> next() {
-        var batch = new ArrayList<Entry>();
-        long bytes = 0;
-        for (Entry first = queue.peek();
-                first != null
-                        && batch.size() < TRANSACTIONS_MAX
-                        && (batch.isEmpty()
-                                || bytes + first.transaction.writes().bytes() <= BYTES_MAX);
-                first = queue.peek()) {
-            bytes += first.transaction.writes().bytes();
-            first.isSent = true;
-            batch.add(queue.remove());
+    /**
+     * @param callback gets the verdict of the leader, or nothing if the log decides. It can block,
+     *     which delays only the other callbacks of the same request.
+     */
+    void propose(ProposedTransaction transaction, Consumer<Optional<Verdict>> callback) {
+        lock.lock();
+        try {
+            queue.add(new Entry(transaction, callback));
+            schedule();
+        } finally {
+            lock.unlock();
         }
-        return batch;
     }
 
-    /** Sends a request without the lock. */
-    private void send(List<Entry> batch) {
-        List<ProposedTransaction> transactions =
-                batch.stream().map(each -> each.transaction).toList();
-        List<Optional<Verdict>> verdicts = Leader.NONE.propose(transactions);
-        inFlight++;
-        lock.unlock();
+    private void schedule() {
+        if (!isScheduled && !queue.isEmpty() && inFlight < IN_FLIGHT_MAX) {
+            isScheduled = true;
+            inFlight++;
+            environment.threads().start("store-proposals", this::send);
+        }
+    }
+
+    private List<Entry> next() {
+        lock.lock();
         try {
-            verdicts = leader.propose(transactions);
-        } finally {
-            lock.lock();
-            inFlight--;
-            for (int i = 0; i < batch.size(); i++) {
-                batch.get(i).verdict = verdicts.get(i);
-                batch.get(i).isAnswered = true;
+            var batch = new ArrayList<Entry>();
+            long bytes = 0;
+            while (!queue.isEmpty() && batch.size() < TRANSACTIONS_MAX && bytes < BYTES_MAX) {
+                batch.add(queue.remove());
+                bytes += batch.getLast().transaction.writes().bytes();
             }
-            answered.signalAll();
+            isBusy = batch.size() >= BUSY_MIN;
+            isScheduled = false;
+            schedule();
+            return batch;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void send() {
+        if (isBusy) {
+            environment.clock().sleep(LINGER);
+        }
+        List<Entry> batch = next();
+        List<Optional<Verdict>> verdicts = Collections.nCopies(batch.size(), Optional.empty());
+        try {
+            if (!hasEnded) {
+                verdicts = leader.propose(batch.stream().map(Entry::transaction).toList());
+            }
+        } finally {
+            answered(verdicts);
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).callback.accept(verdicts.get(i));
+            }
+        }
+    }
+
+    private void answered(List<Optional<Verdict>> verdicts) {
+        lock.lock();
+        try {
+            if (verdicts.contains(Optional.empty())) {
+                hasEnded = true;
+            }
+            inFlight--;
+            schedule();
+        } finally {
+            lock.unlock();
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.log.TransactionId;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The transactions of this node that one leader decides about. */
@@ -18,17 +17,17 @@ final class Session {
     /**
      * @param index the last entry that can have transactions of earlier sessions
      */
-    Session(InstanceId node, long number, Leader leader, long index) {
+    Session(InstanceId node, long number, Leader leader, long index, Environment environment) {
         this.node = node;
         this.number = number;
         this.leader = leader;
-        this.queue = new ProposalQueue(leader);
+        this.queue = new ProposalQueue(leader, environment);
         this.index = index;
     }
 
-    /** Sends a transaction to a leader on another node, and waits for its verdict. */
-    Optional<Proposal.Verdict> propose(ProposedTransaction transaction) {
-        return queue.propose(transaction);
+    /** The queue for a leader on another node. */
+    ProposalQueue queue() {
+        return queue;
     }
 
     Leader leader() {

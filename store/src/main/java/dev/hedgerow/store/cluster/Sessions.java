@@ -23,6 +23,7 @@ final class Sessions {
     private static final long STEP_MAX = 1L << 48;
 
     private final InstanceId node;
+    private final Environment environment;
     private final Clock clock;
     private final RandomGenerator random;
     private final Supplier<Optional<Leader>> leader;
@@ -36,6 +37,7 @@ final class Sessions {
     Sessions(InstanceId node, Environment environment, Supplier<Optional<Leader>> leader) {
         this.node = node;
         this.leader = leader;
+        this.environment = environment;
         clock = environment.clock();
         random = environment.random();
         number = random.nextLong(STEP_MAX);
@@ -75,12 +77,14 @@ final class Sessions {
 
     private @Nullable Session begin() {
         Leader asked = leader.get().orElse(null);
-        if (asked == null) {
+        // a read needs no disk, so its short timeout finds out sooner that the leader is lost
+        if (asked == null || asked.read().isEmpty()) {
             return null;
         }
         number++;
         return switch (asked.begin(node, number)) {
-            case SessionStart.Begun(long index) -> new Session(node, number, asked, index);
+            case SessionStart.Begun(long index) ->
+                    new Session(node, number, asked, index, environment);
             case SessionStart.Outdated(long later) -> {
                 // an earlier process of this node had it
                 number = later + random.nextLong(STEP_MAX);

@@ -20,6 +20,11 @@ public record LocalCoordinator(StoreReaders readers, Sequencer sequencer, EntryL
     }
 
     @Override
+    public Optional<VersionedReader> readAppliedInMemory() {
+        return Optional.empty();
+    }
+
+    @Override
     public VersionedReader readInMemory() {
         return readers.nowInMemory();
     }

@@ -47,6 +47,7 @@ public final class Sequencer {
     private final ArrayBlockingQueue<Proposal> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final Proposal stop = new Proposal(Proposal.Reads.NONE, Proposal.Writes.NONE, _ -> {});
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final ContendedKeys contended;
     private ConflictWindow window;
     private LoadClaims claims;
     private CommitTimestamp issued;
@@ -63,6 +64,7 @@ public final class Sequencer {
         this.replica = replica;
         this.oldest = oldest;
         this.environment = environment;
+        contended = new ContendedKeys(environment.clock());
         issued = replica.visible();
         window = new ConflictWindow(issued, WINDOW_KEYS_MAX);
         claims = claims();
@@ -178,14 +180,16 @@ public final class Sequencer {
         CommitTimestamp last = issued;
         window.forget(oldest.read().apply(replica.visible()));
         for (Proposal proposal : batch) {
-            var conflict = window.check(proposal);
+            var conflict = window.check(proposal).or(() -> contended.check(proposal));
             if (conflict.isPresent()) {
+                contended.recordConflict(proposal, conflict.get().key());
                 proposal.decide(conflict.get());
                 continue;
             }
             last = next(last);
             issued = last;
             if (entry.add(proposal, last, window)) {
+                contended.recordCommit(proposal);
                 accepted.add(proposal);
                 stamps.add(last);
             }

@@ -15,6 +15,9 @@ public interface TransactionCoordinator extends AutoCloseable {
      */
     Optional<VersionedReader> readApplied();
 
+    /** {@link #readApplied} for a thread that must not block. */
+    Optional<VersionedReader> readAppliedInMemory();
+
     /**
      * {@link #read} for a thread that must not block.
      *
@@ -24,7 +27,7 @@ public interface TransactionCoordinator extends AutoCloseable {
 
     /**
      * Submits a transaction. Its callback can be called before this method returns, and the method
-     * can block unless the transaction began with {@link #readInMemory}.
+     * can block unless the transaction began in memory.
      */
     void submit(Proposal proposal, Deadline deadline);
 

@@ -10,6 +10,7 @@ import dev.hedgerow.store.Store.AsyncOutcome;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.version.PinnedTimestamps;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.VersionedReader;
@@ -87,11 +88,16 @@ public final class TransactionRunner {
     public <T extends @Nullable Object> void begin(
             Function<Transaction, T> function, Consumer<AsyncOutcome<T>> callback) {
         Deadline deadline = environment.clock().deadline(TransactionOptions.DEFAULT.timeout());
-        var transaction = startAttempt(coordinator::readInMemory, deadline);
+        Optional<TransactionAttempt> early =
+                startOnApplied(coordinator.readAppliedInMemory(), deadline);
+        var transaction = early.orElseGet(() -> startAttempt(coordinator::readInMemory, deadline));
         CommitTimestamp read = transaction.stamp();
         boolean proposed = false;
         try (transaction) {
-            T value = function.apply(transaction);
+            T value =
+                    early.isPresent()
+                            ? applyToOldData(function, transaction)
+                            : function.apply(transaction);
             if (transaction.writesNothing()) {
                 callback.accept(new AsyncOutcome.Committed<>(value, read));
                 return;
@@ -108,6 +114,33 @@ public final class TransactionRunner {
                 open.unpin(read);
             }
         }
+    }
+
+    private Optional<TransactionAttempt> startOnApplied(
+            Optional<VersionedReader> applied, Deadline deadline) {
+        if (applied.isPresent() && !open.tryPin(applied.get().stamp())) {
+            applied.get().close();
+            return Optional.empty();
+        }
+        return applied.map(reader -> new TransactionAttempt(readers, reader, deadline));
+    }
+
+    /**
+     * Only a commit checks the reads. So a failure, or a result without writes, needs a timestamp
+     * of the leader.
+     */
+    private static <T extends @Nullable Object> T applyToOldData(
+            Function<Transaction, T> function, TransactionAttempt transaction) {
+        T value;
+        try {
+            value = function.apply(transaction);
+        } catch (RuntimeException _) {
+            throw new WouldBlockException();
+        }
+        if (transaction.writesNothing()) {
+            throw new WouldBlockException();
+        }
+        return value;
     }
 
     private static <T extends @Nullable Object> AsyncOutcome<T> begun(
@@ -132,12 +165,11 @@ public final class TransactionRunner {
      */
     private <T extends @Nullable Object> Optional<Outcome<T>> attemptOnApplied(
             TransactionOptions options, Function<Transaction, T> function, Deadline deadline) {
-        Optional<VersionedReader> applied = coordinator.readApplied();
-        if (applied.isEmpty() || !open.tryPin(applied.get().stamp())) {
-            applied.ifPresent(VersionedReader::close);
+        TransactionAttempt transaction =
+                startOnApplied(coordinator.readApplied(), deadline).orElse(null);
+        if (transaction == null) {
             return Optional.empty();
         }
-        var transaction = new TransactionAttempt(readers, applied.get(), deadline);
         try (transaction) {
             T value;
             try {

@@ -9,12 +9,12 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Stores;
 import dev.hedgerow.tables.ApiResponse;
 import dev.hedgerow.tables.Permission;
 import dev.hedgerow.tables.ReadBarrier;
 import dev.hedgerow.tables.SyncAndAsyncTables;
 import dev.hedgerow.tables.Tables;
+import dev.hedgerow.testsupport.TestStores;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.Map;
  */
 final class Product implements AutoCloseable {
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final Tables tables;
     private final OperationsRunner runner;
     private final SyncAndAsyncTables ways = new SyncAndAsyncTables();

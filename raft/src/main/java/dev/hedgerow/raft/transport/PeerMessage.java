@@ -1,30 +1,24 @@
-package dev.hedgerow.raft;
+package dev.hedgerow.raft.transport;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.InstanceId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The form of requests between nodes: {@code [2 B length][sender][2 B length][service][body]}. An
- * answer begins with 0 before its body, or with 1 before {@code [2 B length][failure][message]}.
- */
+/** The form of requests and answers, which the description of this package shows. */
 final class PeerMessage {
     private static final byte ANSWER = 0;
     private static final byte FAILURE = 1;
 
     /** A request that has arrived. */
-    record Request(InstanceId from, String service, byte[] body) {}
+    record Request(String service, byte[] body) {}
 
     private PeerMessage() {}
 
-    static byte[] request(InstanceId from, String service, byte[] body) {
-        byte[] sender = from.value().getBytes(StandardCharsets.UTF_8);
+    static byte[] request(String service, byte[] body) {
+
         byte[] name = service.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(2 * Short.BYTES + sender.length + name.length + body.length)
-                .putShort((short) sender.length)
-                .put(sender)
+        return ByteBuffer.allocate(Short.BYTES + name.length + body.length)
                 .putShort((short) name.length)
                 .put(name)
                 .put(body)
@@ -33,7 +27,7 @@ final class PeerMessage {
 
     static Request request(byte[] message) {
         ByteBuffer in = ByteBuffer.wrap(message);
-        return new Request(new InstanceId(text(in)), text(in), rest(in));
+        return new Request(text(in), rest(in));
     }
 
     private static String text(ByteBuffer in) {

@@ -1,0 +1,109 @@
+package dev.hedgerow.raft.transport;
+
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.InstanceId;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A TLS connection to another node. One thread at a time uses it; any thread can close it.
+ *
+ * <p>Calls block until they succeed, the thread is interrupted, or the connection is closed. {@link
+ * Connections} closes it at its deadline, which also ends a write that the other node does not
+ * read.
+ */
+final class Connection implements AutoCloseable {
+    static final int FRAME_BYTES_MAX = 64 << 20;
+
+    private static final String PROTOCOL = "hedgerow/1";
+    private static final String SUBJECT = "CN=";
+
+    private final SocketChannel channel;
+    private final SSLSocket socket;
+    private volatile Deadline deadline;
+
+    /**
+     * @param isClient whether this node has opened the channel
+     */
+    Connection(SocketChannel channel, SSLContext tls, boolean isClient, Deadline deadline)
+            throws IOException {
+        this.channel = channel;
+        this.deadline = deadline;
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        Socket plain = channel.socket();
+        String host = plain.getInetAddress().getHostAddress();
+        socket =
+                (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        socket.setUseClientMode(isClient);
+        var parameters = new SSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setApplicationProtocols(new String[] {PROTOCOL});
+        parameters.setNeedClientAuth(true);
+        socket.setSSLParameters(parameters);
+    }
+
+    /** Completes the handshake. Returns the node that the other side's certificate names. */
+    InstanceId handshake() throws IOException {
+        socket.startHandshake();
+        String subject = socket.getSession().getPeerPrincipal().getName();
+        String name = subject.startsWith(SUBJECT) ? subject.substring(SUBJECT.length()) : "";
+        if (!InstanceId.matches(name) || !PROTOCOL.equals(socket.getApplicationProtocol())) {
+            throw new ProtocolException(
+                    "%s is not a node with the protocol %s".formatted(subject, PROTOCOL));
+        }
+        return new InstanceId(name);
+    }
+
+    void write(byte[] message) throws IOException {
+        // one write is one record of TLS and one system call
+        socket.getOutputStream()
+                .write(
+                        ByteBuffer.allocate(Integer.BYTES + message.length)
+                                .putInt(message.length)
+                                .put(message)
+                                .array());
+    }
+
+    byte[] read() throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        int length = in.readInt();
+        if (length < 0 || length > FRAME_BYTES_MAX) {
+            throw new ProtocolException(
+                    "A message has %d bytes, and the limit is %d"
+                            .formatted(length, FRAME_BYTES_MAX));
+        }
+        var message = new byte[length];
+        in.readFully(message);
+        return message;
+    }
+
+    Deadline deadline() {
+        return deadline;
+    }
+
+    void closeAt(Deadline next) {
+        deadline = next;
+    }
+
+    boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    /** Closes the channel below TLS, because the closure of TLS waits for a blocked write. */
+    @Override
+    public void close() {
+        try {
+            channel.close();
+        } catch (IOException _) {
+            // the descriptor is released anyway
+        }
+    }
+}

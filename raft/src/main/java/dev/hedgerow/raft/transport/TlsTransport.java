@@ -1,0 +1,176 @@
+package dev.hedgerow.raft.transport;
+
+import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/** Requests between the nodes over TLS. A request can end up to 100 ms after its timeout. */
+public final class TlsTransport implements PeerTransport, AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(TlsTransport.class.getName());
+    private static final Duration TICK = Duration.ofMillis(100);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(1);
+
+    private final InstanceId self;
+    private final Function<InstanceId, Optional<String>> addresses;
+    private final Environment environment;
+    private final Connections connections;
+    private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
+    private final Map<Target, ConnectionPool> pools = new ConcurrentHashMap<>();
+    private volatile @Nullable PeerServer server;
+
+    private record Target(InstanceId node, String address) {}
+
+    /**
+     * @param tls has the certificate of this node, and trusts only the authority of its cluster
+     * @param addresses where each node listens, as {@code HOST:PORT}, if that is known
+     */
+    public TlsTransport(
+            InstanceId self,
+            SSLContext tls,
+            Function<InstanceId, Optional<String>> addresses,
+            Environment environment) {
+        this.self = self;
+        this.addresses = addresses;
+        this.environment = environment;
+        connections = new Connections(tls, environment.clock());
+        repeat("peer-deadlines", TICK, connections::closeExpired);
+    }
+
+    private void repeat(String name, Duration pause, Runnable work) {
+        Runnable loop =
+                () -> {
+                    while (!connections.isClosed()) {
+                        work.run();
+                        environment.clock().sleep(pause);
+                    }
+                };
+        environment.threads().startDedicated(name, loop);
+    }
+
+    /**
+     * Answers requests from now on.
+     *
+     * @throws HedgerowException INVALID_CONFIGURATION if the port is in use
+     */
+    public void listen(int port) {
+        try {
+            server = new PeerServer(port, connections, this::answer, environment);
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INVALID_CONFIGURATION,
+                    "Cannot listen on port %d for the other nodes of the cluster (%s): stop the program that uses it. A member keeps its address"
+                            .formatted(port, e.getMessage()));
+        }
+    }
+
+    /** Keeps connections to these nodes open from now on, also without requests. */
+    public void keepAlive(Supplier<List<InstanceId>> nodes) {
+        repeat("peer-keep-alive", KEEP_ALIVE, () -> nodes.get().forEach(this::startKeepAlive));
+    }
+
+    private void startKeepAlive(InstanceId node) {
+        addresses
+                .apply(node)
+                .ifPresent(address ->
+                        environment
+                                .threads()
+                                .start("peer-keep-alive", pool(node, address)::keepAlive));
+    }
+
+    private ConnectionPool pool(InstanceId node, String address) {
+        return pools.computeIfAbsent(
+                new Target(node, address),
+                _ -> new ConnectionPool(node, address, connections, environment));
+    }
+
+    @Override
+    public void serve(String service, Handler handler) {
+        handlers.put(service, handler);
+    }
+
+    private byte[] answer(InstanceId from, byte[] message) {
+        try {
+            PeerMessage.Request request = PeerMessage.request(message);
+            Handler handler = handlers.get(request.service());
+            if (handler == null) {
+                throw HedgerowException.of(
+                        Failure.UNAVAILABLE,
+                        "%s does not answer requests for '%s'".formatted(self, request.service()));
+            }
+            return PeerMessage.answer(handler.answer(from, request.body()));
+        } catch (HedgerowException e) {
+            return PeerMessage.failure(e);
+        } catch (RuntimeException | Error e) {
+            LOG.log(System.Logger.Level.ERROR, "A request of %s failed".formatted(from), e);
+            return PeerMessage.failure(
+                    HedgerowException.of(
+                            Failure.UNAVAILABLE,
+                            "%s could not answer a request; see its log".formatted(self)));
+        }
+    }
+
+    @Override
+    public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
+        Optional<String> address = addresses.apply(node);
+        if (address.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE, "The address of %s is unknown".formatted(node));
+        }
+        Deadline deadline = environment.clock().deadline(timeout);
+        try {
+            return PeerMessage.result(
+                    pool(node, address.get())
+                            .request(service, PeerMessage.request(service, request), deadline));
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.UNAVAILABLE,
+                    "%s at %s %s".formatted(node, address.get(), reason(e)));
+        }
+    }
+
+    private static String reason(IOException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException
+                    || cause instanceof CertificateNotYetValidException) {
+                return "has a certificate that is not valid now: check the clocks of both machines";
+            }
+        }
+        return switch (failure.getCause()) {
+            case SSLHandshakeException e when e.getCause() instanceof CertificateException ->
+                    "belongs to another cluster: their certificates differ";
+            case SSLHandshakeException e -> "does not answer: " + e.getMessage();
+            case ProtocolException e -> "does not answer: " + e.getMessage();
+            case null, default -> "does not answer";
+        };
+    }
+
+    /** Ends all requests, and frees the port. */
+    @Override
+    public void close() {
+        PeerServer started = server;
+        if (started != null) {
+            started.close();
+        }
+        connections.close();
+    }
+}

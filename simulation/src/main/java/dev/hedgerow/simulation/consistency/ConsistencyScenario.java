@@ -1,0 +1,106 @@
+package dev.hedgerow.simulation.consistency;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.simulation.ClusterMachine;
+import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.simulation.Scenario;
+import dev.hedgerow.simulation.WorkloadStatistics;
+import dev.hedgerow.simulationruntime.SimulatedWorld;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * One workload on a cluster with faults. Afterwards every node must serve, and have the same data.
+ */
+public record ConsistencyScenario() implements Scenario {
+    private static final Duration FAULTS = Duration.ofSeconds(8);
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int CLIENTS_OF_NODE = 2;
+
+    /** Clients send their requests at the same times, so that few requests have many races. */
+    private static final long ROUND = Duration.ofMillis(250).toNanos();
+
+    private static final long SPREAD = Duration.ofMillis(8).toNanos();
+
+    @Override
+    public String name() {
+        return "consistency";
+    }
+
+    @Override
+    public WorkloadStatistics play(SimulatedWorld world) {
+        RandomGenerator random = world.random();
+        var counts = new WorkloadStatistics.Counts();
+        var requests = new Requests(random, counts);
+        ConsistencyWorkload workload =
+                switch (random.nextInt(6)) {
+                    case 0 -> new Registers(requests, random);
+                    case 1 -> new Bank(requests, random);
+                    case 2 -> Lists.append(requests, random);
+                    case 3 -> Lists.longFork(requests, random);
+                    case 4 -> new WriteSkew(requests, random);
+                    default -> new GrowOnlySet(requests);
+                };
+        var machine =
+                new ClusterMachine(
+                        world,
+                        random.nextInt(4) == 0 ? 5 : 3,
+                        StoreOptions.DEFAULT.withRecentBytes(16_000));
+        world.play(() -> {
+            machine.runWithFaults(
+                    FAULTS,
+                    (_, store, environment) -> {
+                        for (int client = 0; client < CLIENTS_OF_NODE; client++) {
+                            environment
+                                    .threads()
+                                    .start("client", () -> work(workload, store, world));
+                        }
+                    });
+            readEverywhere(workload, machine.awaitStores(), world.outside().clock());
+            List<Store> restarted = machine.runWithoutFaults((_, _, _) -> {});
+            readEverywhere(workload, restarted, world.outside().clock());
+            ClusterMachine.checkChecksums(restarted);
+            workload.check();
+        });
+        for (int crashes = world.crashes(); crashes > 0; crashes--) {
+            counts.crash();
+        }
+        return WorkloadStatistics.of(world, counts);
+    }
+
+    private static void work(ConsistencyWorkload workload, Store store, SimulatedWorld world) {
+        Clock clock = world.outside().clock();
+        while (true) {
+            clock.sleep(
+                    Duration.ofNanos(
+                            ROUND
+                                    - Math.floorMod(clock.nanos(), ROUND)
+                                    + world.random().nextLong(SPREAD)));
+            if (world.random().nextBoolean()) {
+                workload.write(store);
+            } else {
+                var _ = workload.read(store);
+            }
+        }
+    }
+
+    private static void readEverywhere(
+            ConsistencyWorkload workload, List<Store> stores, Clock clock) {
+        Deadline deadline = clock.deadline(RECOVERY_MAX);
+        for (Store store : stores) {
+            while (!workload.read(store)) {
+                InvariantViolation.unless(
+                        !deadline.passed(clock),
+                        "node %d refuses reads %s after the last fault",
+                        stores.indexOf(store),
+                        RECOVERY_MAX);
+                clock.sleep(PAUSE);
+            }
+        }
+    }
+}

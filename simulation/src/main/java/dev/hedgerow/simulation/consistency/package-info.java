@@ -1,0 +1,12 @@
+/**
+ * Clients of a replicated store on three or five nodes. The checkers use only what the clients saw
+ * and when, and no timestamp of the store. Each seed runs one workload: registers, bank,
+ * list-append, long fork, write skew or set.
+ *
+ * <p>The anomalies are those of Adya, "Weak Consistency: A Generalized Theory and Optimistic
+ * Implementations for Distributed Transactions" (1999).
+ */
+@NullMarked
+package dev.hedgerow.simulation.consistency;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,119 @@
+package dev.hedgerow.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Task;
+import dev.hedgerow.simulationruntime.SimulatedWorld;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Transactions on several nodes of a simulated cluster, without random faults. */
+final class ReplicatedTransactionsTest {
+    private static final Subspace ROWS = new Subspace(100, "rows");
+    private static final int SEEDS = 3;
+
+    /** A running cluster. */
+    private record Nodes(ClusterMachine machine, List<Store> stores, Environment environment) {
+        Store leader() {
+            return stores.stream()
+                    .filter(store -> store.leadership().leads())
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        Store follower() {
+            return stores.stream()
+                    .filter(store -> !store.leadership().leads())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void play(Consumer<Nodes> test) {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            var world = new SimulatedWorld(seed);
+            var machine = new ClusterMachine(world, 3, StoreOptions.DEFAULT);
+            world.play(() -> {
+                List<Store> stores = machine.start();
+                stores.forEach(store -> increment(store, "first"));
+                test.accept(new Nodes(machine, stores, world.outside()));
+            });
+        }
+    }
+
+    private static long increment(Transaction tx, String row) {
+        long next = tx.get(ROWS.key(row)).map(entry -> entry.tuple().number(0)).orElse(0L) + 1;
+        tx.put(ROWS.key(row), Tuple.of(next));
+        return next;
+    }
+
+    private static void increment(Store store, String row) {
+        var _ =
+                store.transact(
+                        TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX),
+                        tx -> increment(tx, row));
+    }
+
+    @Test
+    void followerCommitsToARowThatTheLeaderChangesAllTheTime() {
+        play(nodes -> {
+            var isDone = new AtomicBoolean();
+            Task<?> writer =
+                    Task.start(
+                            nodes.environment.threads(),
+                            "writer",
+                            () -> {
+                                while (!isDone.get()) {
+                                    increment(nodes.leader(), "hot");
+                                }
+                            });
+            for (int i = 0; i < 20; i++) {
+                increment(nodes.follower(), "hot");
+            }
+            isDone.set(true);
+            writer.await();
+        });
+    }
+
+    @Test
+    void commitOfAnotherRowCausesNoConflictOnAFollower() {
+        play(nodes -> {
+            Function<Transaction, Long> overlapping =
+                    tx -> {
+                        increment(nodes.leader(), "other");
+                        return increment(tx, "own");
+                    };
+            assertThat(
+                            nodes.follower()
+                                    .transact(
+                                            TransactionOptions.DEFAULT.withAttempts(1), overlapping)
+                                    .committed()
+                                    .value())
+                    .isEqualTo(1);
+        });
+    }
+
+    @Test
+    void nextLeaderKeepsTheClaimOfABulkLoad() {
+        play(nodes -> {
+            Store follower = nodes.follower();
+            var _ = follower.bulkLoad(List.of(KeyRange.all(ROWS)));
+            nodes.machine.crash(nodes.stores.indexOf(nodes.leader()));
+
+            assertThatThrownBy(() -> increment(follower, "row"))
+                    .hasMessageContaining("bulk load is writing");
+        });
+    }
+}

@@ -1,0 +1,117 @@
+package dev.hedgerow.store.commit;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.log.TransactionId;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the nodes of a cluster turns at keys that all of them read and write. Without turns, a
+ * writer on the leader always commits while the transaction of another node is on its way.
+ *
+ * <p>A node that has lost several conflicts on a key reserves it until its next commit. The oldest
+ * reservation wins, so two of them cannot block each other. A reservation only causes conflicts,
+ * and never for blind writes. The sequencer's thread owns this state.
+ */
+final class ContendedKeys {
+    private static final int KEYS_MAX = 1_024;
+    private static final int CONFLICTS_MIN = 3;
+
+    /**
+     * A node that still wants the key tries again within this time: a back-off and two requests.
+     */
+    private static final Duration RESERVED = Duration.ofMillis(100);
+
+    private final Clock clock;
+
+    /** In the order of their newest conflict. */
+    private final LinkedHashMap<Key, Map<InstanceId, Conflicts>> keys = new LinkedHashMap<>();
+
+    private long tickets;
+
+    /**
+     * The conflicts of one node on one key since its last commit.
+     *
+     * @param ticket lower for a node that has waited longer
+     */
+    private record Conflicts(long ticket, int count, Deadline end) {}
+
+    ContendedKeys(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** A conflict, if the transaction changes a key for which another node has waited longer. */
+    Optional<Proposal.Verdict.Conflicted> check(Proposal proposal) {
+        TransactionId id = proposal.transaction;
+        if (id == null || keys.isEmpty()) {
+            return Optional.empty();
+        }
+        long own = Long.MAX_VALUE;
+        long other = Long.MAX_VALUE;
+        Key reserved = null;
+        for (Key key : proposal.reads.keys()) {
+            for (var node : current(key).entrySet()) {
+                Conflicts conflicts = node.getValue();
+                if (node.getKey().equals(id.node())) {
+                    own = Math.min(own, conflicts.ticket);
+                } else if (conflicts.count >= CONFLICTS_MIN
+                        && conflicts.ticket < other
+                        && proposal.writes.changes().containsKey(key)) {
+                    other = conflicts.ticket;
+                    reserved = key;
+                }
+            }
+        }
+        return other < own
+                ? Optional.of(new Proposal.Verdict.Conflicted(reserved))
+                : Optional.empty();
+    }
+
+    private Map<InstanceId, Conflicts> current(Key key) {
+        Map<InstanceId, Conflicts> nodes = keys.get(key);
+        if (nodes == null) {
+            return Map.of();
+        }
+        nodes.values().removeIf(conflicts -> conflicts.end.passed(clock));
+        if (nodes.isEmpty()) {
+            keys.remove(key);
+        }
+        return nodes;
+    }
+
+    void recordConflict(Proposal proposal, @Nullable Key key) {
+        TransactionId id = proposal.transaction;
+        if (id == null || key == null || !proposal.reads.keys().contains(key)) {
+            return;
+        }
+        var nodes = new LinkedHashMap<>(current(key));
+        nodes.merge(
+                id.node(),
+                new Conflicts(tickets++, 1, clock.deadline(RESERVED)),
+                (before, now) -> new Conflicts(before.ticket, before.count + 1, now.end));
+        keys.putLast(key, nodes);
+        if (keys.size() > KEYS_MAX) {
+            keys.pollFirstEntry();
+        }
+    }
+
+    /** Ends the turn of the transaction's node. */
+    void recordCommit(Proposal proposal) {
+        TransactionId id = proposal.transaction;
+        if (id == null || keys.isEmpty()) {
+            return;
+        }
+        for (Key key : proposal.reads.keys()) {
+            Map<InstanceId, Conflicts> nodes = keys.get(key);
+            if (nodes != null) {
+                nodes.remove(id.node());
+            }
+        }
+    }
+}
