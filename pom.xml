@@ -47,6 +47,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <format>check</format>
+    <!-- the tests of a module that run a second time, on a follower of the replicated store -->
+    <replicated.tests>none</replicated.tests>
+    <!-- most tests end before the optimising compiler has paid for its processor time -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <dep.awssdk>2.54.15</dep.awssdk>
     <dep.elytron>2.6.4.Final</dep.elytron>
     <dep.esbuild>0.25.10</dep.esbuild>
@@ -209,7 +213,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-ea -Xmx1g -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+          <argLine>-ea -Xmx1g ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <!-- a module's tests that hang are a failure, too -->
           <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
           <properties>
@@ -281,4 +285,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>replicated</id>
+      <activation><property><name>!test</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>replicated</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <includes><include>${replicated.tests}</include></includes>
+                  <reportNameSuffix>replicated</reportNameSuffix>
+                  <systemPropertyVariables><store>replicated</store></systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

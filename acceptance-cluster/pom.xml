@@ -41,6 +41,7 @@
           <systemPropertyVariables>
             <hedgerow.distribution>${maven.multiModuleProjectDirectory}/dist/target/hedgerow</hedgerow.distribution>
           </systemPropertyVariables>
+          <environmentVariables><HEDGEROW_JAVA_OPTS>${test.compiler}</HEDGEROW_JAVA_OPTS></environmentVariables>
         </configuration>
       </plugin>
     </plugins>

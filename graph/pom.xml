@@ -8,6 +8,10 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>graph</artifactId>
+  <properties>
+    <replicated.tests>GraphWriteTest, GraphRaceTest, BranchTest, MergeTest, LoadTest</replicated.tests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>

@@ -8,6 +8,10 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>operations</artifactId>
+  <properties>
+    <replicated.tests>TakeoverTest, ListsTest</replicated.tests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>

@@ -8,6 +8,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>raft</artifactId>
+  <properties>
+    <!-- only the optimising compiler uses the instructions of the processor for TLS -->
+    <test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>

@@ -132,6 +132,7 @@ await step("every view is accessible in both themes and fits a phone", async () 
         operations: ["/operations", "apply-schema"],
         fleet: ["/fleet", "attached"],
         queries: ["/queries", "MATCH (s:Supplier)"],
+        tables: ["/tables", "hedgerow-instances"],
         table: ["/tables/hedgerow-instances", "partition"],
         access: ["/access", "administer"],
         overview: ["/g/supply", "Audit"],
@@ -220,6 +221,7 @@ await step("an ended session loses nothing that was typed", async () => {
 await step("a signed-out browser sees nothing", async () => {
     await page.getByRole("button", { name: "Sign out" }).click();
     await page.getByRole("heading", { name: "Sign in to Hedgerow" }).waitFor();
+    await checkView("sign-in");
     await page.goto(NODE_LINK);
     await page.getByText("The link was used already").waitFor();
 });

@@ -104,6 +104,8 @@ await step("keys decide about conflicts", async () => {
     await page.keyboard.press("3");
     await page.keyboard.press("Enter");
     await page.getByText("2 of 2 conflicts resolved").waitFor();
+    // the watched sum of the chosen values: 12 + 21 + 31 + 40 + 50
+    await page.locator(".changed-row").getByText("154").waitFor();
 });
 
 await step("new commits of main are offered, and the decisions stay", async () => {
@@ -117,6 +119,9 @@ await step("new commits of main are offered, and the decisions stay", async () =
 
 await step("the review is accessible", async () => {
     await checkView("review");
+    await page.goto(link("/g/supply/reviews"));
+    await page.getByRole("link", { name: /New lead times/ }).waitFor();
+    await checkView("reviews");
     await page.goto(link("/g/supply/reviews"));
     await page.getByRole("link", { name: /New lead times/ }).click();
 });
@@ -139,13 +144,15 @@ await step("commits of main are never shown as an effect of the branch", async (
     isDone = true;
     await writer;
     assert.deepEqual([...effects], [0]);
-    await write([part("D", 141)], "Meanwhile");
+    await write([part("D", 141)], "Calm again");
+    await page.reload();
+    await page.getByText("The preview is current").waitFor();
 });
 
 await step("eight tabs see a commit at once", async () => {
     const tabs = await Promise.all(Array.from({ length: 7 }, () => context.newPage()));
     await Promise.all(tabs.map((tab) => tab.goto(link("/g/supply/history"))));
-    await Promise.all(tabs.map((tab) => tab.getByText("Meanwhile").waitFor()));
+    await Promise.all(tabs.map((tab) => tab.getByText("Calm again").waitFor()));
     await write([part("D", 42)], "For all tabs");
     await Promise.all(tabs.map((tab) => tab.getByText("For all tabs").waitFor({ timeout: 3000 })));
     await Promise.all(tabs.map((tab) => tab.close()));

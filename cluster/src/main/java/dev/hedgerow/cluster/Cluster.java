@@ -351,6 +351,11 @@ public final class Cluster {
         return ReplicaStatus.of(member, requests().log(), records().store());
     }
 
+    /** This node and the members that answer its heartbeats; empty unless it leads. */
+    public List<InstanceId> heard() {
+        return requests().log().members().heard();
+    }
+
     /** Creates a token with which one node can join, valid for {@link #TOKEN_VALID}. */
     public String createToken() {
         return records().createToken(certificate.authority(), TOKEN_VALID).text();

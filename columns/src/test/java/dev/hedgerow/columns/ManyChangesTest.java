@@ -8,7 +8,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.MemoryDisk;
-import dev.hedgerow.testsupport.TestStores;
+import dev.hedgerow.store.Stores;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +41,7 @@ class ManyChangesTest {
     @Test
     void timeToApplyManyNewNodesGrowsWithTheirNumber() {
         Environment environment = Environment.system();
-        try (var store = TestStores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
             var graph =
                     new Graphs(store, environment)
                             .create(

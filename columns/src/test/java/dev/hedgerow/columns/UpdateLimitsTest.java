@@ -14,7 +14,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.testsupport.TestStores;
+import dev.hedgerow.store.Stores;
 import java.time.Duration;
 import java.util.HashMap;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +41,7 @@ class UpdateLimitsTest {
     private static final int RUNS = 20;
 
     private final Environment environment = Environment.system();
-    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
     private GraphVersion version;
 
     @BeforeAll

@@ -3,10 +3,10 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hedgerow.testsupport.Mutant;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -161,7 +161,7 @@ final class ConsoleTest {
                                 "graph.merge.ThreeWayMerge",
                                 "Resolution.Theirs _ -> values.theirs()",
                                 "Resolution.Theirs _ -> values.ours()"),
-                        "a merge whose answer is lost is made once, and has exactly the chosen values"));
+                        "keys decide about conflicts"));
     }
 
     @ParameterizedTest

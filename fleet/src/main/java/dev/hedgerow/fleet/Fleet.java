@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The registry of instances, volumes and placements. Each method is one transaction unless its
@@ -112,7 +113,21 @@ public final class Fleet implements AutoCloseable {
      * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
      */
     public Heartbeat startHeartbeat(Instance node, Runnable deposed) {
-        return new Heartbeat(this, environment, node, deposed);
+        return startHeartbeat(node, () -> List.of(node.id()), deposed);
+    }
+
+    /**
+     * The same in a cluster, whose leader renews all heartbeats in one transaction.
+     *
+     * @param heard the members that answer this node, with itself; empty unless it leads
+     */
+    public Heartbeat startHeartbeat(
+            Instance node, Supplier<List<InstanceId>> heard, Runnable deposed) {
+        return new Heartbeat(this, environment, node, heard, deposed);
+    }
+
+    void renew(Instance node, List<InstanceId> heard) {
+        var _ = instanceLifecycle.heartbeat(node, heard, SILENCE.dividedBy(2));
     }
 
     /** Marks every instance without a heartbeat in this time as lost. */

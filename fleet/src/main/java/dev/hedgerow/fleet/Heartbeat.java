@@ -4,9 +4,12 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Heartbeat of a node. Every {@link Fleet#BEAT} it renews the instance, reports the free disk space
@@ -17,16 +20,23 @@ public final class Heartbeat implements AutoCloseable {
     private final Fleet fleet;
     private final Clock clock;
     private final Instance node;
+    private final Supplier<List<InstanceId>> heard;
     private final Runnable deposed;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
     private boolean closed;
     private Optional<HedgerowException> trouble = Optional.empty();
 
-    Heartbeat(Fleet fleet, Environment environment, Instance node, Runnable deposed) {
+    Heartbeat(
+            Fleet fleet,
+            Environment environment,
+            Instance node,
+            Supplier<List<InstanceId>> heard,
+            Runnable deposed) {
         this.fleet = fleet;
         this.clock = environment.clock();
         this.node = node;
+        this.heard = heard;
         this.deposed = deposed;
         // a dedicated thread: measuring a disk may block in native code
         environment.threads().startDedicated("presence-" + node.id(), this::beats);
@@ -55,7 +65,7 @@ public final class Heartbeat implements AutoCloseable {
     private Optional<HedgerowException> beat() {
         Optional<HedgerowException> failure = Optional.empty();
         try {
-            fleet.heartbeat(node);
+            fleet.renew(node, heard.get());
             fleet.reportSpaces();
             fleet.markUnresponsive(Fleet.SILENCE);
             fleet.moveFromLost(Fleet.MOVED_AFTER);

@@ -3,6 +3,7 @@ package dev.hedgerow.fleet;
 import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.Keys;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Failure;
@@ -12,6 +13,8 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.KeyRange;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -200,5 +203,28 @@ class JoinTest {
         refused(Failure.INVALID_REQUEST, () -> new Tier("t", 0, 1, 1));
         refused(Failure.INVALID_REQUEST, () -> new Tier("t", 1, 0, 1));
         refused(Failure.INVALID_REQUEST, () -> new Owner("", "x"));
+    }
+
+    @Test
+    void followerWritesNoHeartbeatWhileItsLeaderDoes() {
+        Fleet fleet = testFleet.fleet;
+        Instance leader = testFleet.join();
+        Instance follower = testFleet.join();
+        Instance unheard = testFleet.join();
+        Instance stopped = testFleet.join();
+
+        for (int beat = 0; beat < 4; beat++) {
+            testFleet.clock.passes(Fleet.BEAT);
+            fleet.renew(leader, List.of(leader.id(), follower.id()));
+            fleet.renew(unheard, List.of());
+            testFleet.clock.passes(Duration.ofSeconds(1));
+            fleet.renew(follower, List.of());
+            try (var now = testFleet.store.snapshot()) {
+                assertThat(InstanceRows.require(now, follower.id()).beat())
+                        .isEqualTo(InstanceRows.require(now, leader.id()).beat());
+            }
+        }
+
+        assertThat(fleet.markUnresponsive(Fleet.SILENCE)).containsExactly(stopped.id());
     }
 }

@@ -6,6 +6,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The storages for tests of graphs. */
 public enum StoreKind {
@@ -24,4 +25,9 @@ public enum StoreKind {
     };
 
     abstract Store open(Path folder);
+
+    /** Only the store in memory can be that of a follower. */
+    static List<StoreKind> tested() {
+        return TestStores.isReplicated() ? List.of(MEMORY) : List.of(values());
+    }
 }

@@ -101,6 +101,9 @@ class ListsTest {
                     assertThat(list(fixture, Selection.IN_FLIGHT, 2)).isEqualTo(expected);
                     fixture.runner(TYPE);
                     fixture.ended(expected.getFirst());
+                    // the index is built in the background; simulated time passes when that work is
+                    // done
+                    fixture.clock.sleep(Duration.ofSeconds(1));
                     fixture.checkIndexes();
                     assertThat(list(fixture, Selection.ALL, 2)).isEqualTo(expected);
                 });

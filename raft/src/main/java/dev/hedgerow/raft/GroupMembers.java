@@ -46,6 +46,9 @@ public final class GroupMembers {
     /** A node that has not answered for this time gets no leadership. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(1);
 
+    /** Less than the election timeout, which a new leader takes as the silence of all members. */
+    private static final Duration HEARD_MAX = Duration.ofMillis(500);
+
     private final RatisLog log;
     private final Clock clock;
     private final ReentrantLock changing = new ReentrantLock();
@@ -69,6 +72,20 @@ public final class GroupMembers {
         }
         all.sort((a, b) -> a.node().compareTo(b.node()));
         return all;
+    }
+
+    /** This node and the members that answer its heartbeats; empty unless it leads. */
+    public List<InstanceId> heard() {
+        if (!isLeading()) {
+            return List.of();
+        }
+        return all().stream()
+                .filter(each ->
+                        each.silence()
+                                .map(time -> time.compareTo(HEARD_MAX) < 0)
+                                .orElse(each.isLeader()))
+                .map(GroupMember::node)
+                .toList();
     }
 
     private static Map<String, Duration> silences(DivisionInfo info) {

@@ -146,7 +146,12 @@ public final class RatisLog implements ReplicatedLog {
                         stateMachine, new LogRetention(options.keptBytes()), listener);
         var rpc =
                 new PeerRpcType.Context(
-                        transport, options.port(), environment, this::learn, machine::appendFailed);
+                        transport,
+                        options.port(),
+                        environment,
+                        this::learn,
+                        machine::hasFailed,
+                        machine::appendFailed);
         try {
             boolean first =
                     !Files.isDirectory(options.folder().resolve(options.group().toString()));

@@ -139,9 +139,19 @@ final class RatisStateMachine extends BaseStateMachine {
         isClosed = true;
     }
 
-/** Ratis closes its part of the group by itself after a removal, and after an unexpected exception. */
-@Override public void close() { if (!isClosed) {
-listener.failed(HedgerowException.of(Failure.WRONG_STATE, "The replicated log has stopped: this node was removed from the cluster, or an error before this message is the cause")); } }
+    /**
+     * Ratis closes its part of the group by itself after a removal, and after an unexpected
+     * exception.
+     */
+    @Override
+    public void close() {
+        if (!isClosed) {
+            listener.failed(
+                    HedgerowException.of(
+                            Failure.WRONG_STATE,
+                            "The replicated log has stopped: this node was removed from the cluster, or an error before this message is the cause"));
+        }
+    }
 
     /**
      * Ratis has written the members to a file before, and ignores a failure. The next start reads
@@ -156,6 +166,10 @@ listener.failed(HedgerowException.of(Failure.WRONG_STATE, "The replicated log ha
                     new IOException("%s is empty".formatted(file)),
                     "The members of the cluster could not be written");
         }
+    }
+
+    boolean hasFailed() {
+        return failed;
     }
 
     private void fail(Throwable cause, String sentence) {

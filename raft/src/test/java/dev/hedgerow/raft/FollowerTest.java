@@ -1,7 +1,5 @@
 package dev.hedgerow.raft;
 
-import org.apache.ratis.server.RaftServerConfigKeys;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -30,6 +29,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -74,7 +74,13 @@ final class FollowerTest {
                     }
                 };
         var context =
-                new PeerRpcType.Context(direct, 0, cluster.environment, _ -> {}, failures::add);
+                new PeerRpcType.Context(
+                        direct,
+                        0,
+                        cluster.environment,
+                        _ -> {},
+                        () -> !failures.isEmpty(),
+                        failures::add);
         ServerFactory.cast(new PeerRpcType().newFactory(context.parameters()))
                 .newRaftServerRpc(cluster.ratis(0).server())
                 .start();
@@ -180,24 +186,39 @@ final class FollowerTest {
     }
 
     @Test
-    void entryThatTheLogRefusesIsReported() throws IOException {
+    void failedLogIsReportedAndAcknowledgesNothing() throws IOException {
         try (var cluster = new TestCluster(folder)) {
             start(cluster);
 
             assertThatThrownBy(() -> append(cluster, 1, 1)).hasMessageContaining("last term");
             assertThat(failures).hasSize(1);
+            assertThatThrownBy(() -> append(cluster, 0, 2)).hasMessageContaining("has failed");
         }
     }
 
-@Test void logThatRatisClosesByItselfIsReported() { try (var cluster = new TestCluster(folder)) { cluster.foundWithOneRunning(3);
-cluster.close(0);
-assertThat(cluster.failure(0)).isEmpty();
+    @Test
+    void logThatRatisClosesByItselfIsReported() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.foundWithOneRunning(3);
+            cluster.close(0);
+            assertThat(cluster.failure(0)).isEmpty();
 
-cluster.open(0);
-cluster.ratis(0).division().close();
-assertThat(cluster.failure(0).orElseThrow()).hasMessageContaining("log has stopped"); } }
+            cluster.open(0);
+            cluster.ratis(0).division().close();
+            assertThat(cluster.failure(0).orElseThrow()).hasMessageContaining("log has stopped");
+        }
+    }
 
-@Test void pauseOfTheProcessDoesNotCloseTheLog() { try (var cluster = new TestCluster(folder)) { cluster.foundWithOneRunning(3);
+    @Test
+    void pauseOfTheProcessDoesNotCloseTheLog() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.foundWithOneRunning(3);
 
-assertThat(RaftServerConfigKeys.closeThreshold(cluster.ratis(0).server().getProperties()).toLong(TimeUnit.DAYS)).isGreaterThan(365); } }
+            assertThat(
+                            RaftServerConfigKeys.closeThreshold(
+                                            cluster.ratis(0).server().getProperties())
+                                    .toLong(TimeUnit.DAYS))
+                    .isGreaterThan(365);
+        }
+    }
 }

@@ -89,6 +89,7 @@ final class ModulesTest {
                     Map.entry("client", Set.of("kernel", "api")),
                     Map.entry("packagednode", Set.of("kernel", "client", "api")),
                     Map.entry("cli", Set.of("kernel", "api", "client", "schema", "imports")),
+                    Map.entry("testsupport", Set.of("kernel", "consensus", "store")),
                     Map.entry("simulationruntime", Set.of("kernel")),
                     Map.entry(
                             "torture",

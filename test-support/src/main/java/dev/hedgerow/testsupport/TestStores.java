@@ -34,7 +34,7 @@ public final class TestStores {
     }
 
     /** Starts a leader, and a follower on this disk. Closing the follower closes both. */
-    public static Store openFollower(MemoryDisk disk, Environment environment) {
+    private static Store openFollower(MemoryDisk disk, Environment environment) {
         var group =
                 new InProcessGroup(LOGS.computeIfAbsent(disk, _ -> new ArrayList<>()), environment);
         Store leader =
@@ -52,6 +52,14 @@ public final class TestStores {
                         group.follower(),
                         group.follower());
         return new ForwardingStore(follower) {
+            // only the leader moves the horizon
+            @Override
+            public long collect() {
+                leader.collect();
+                snapshot().close();
+                return super.collect();
+            }
+
             @Override
             public void close() {
                 super.close();

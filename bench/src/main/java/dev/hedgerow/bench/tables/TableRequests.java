@@ -73,13 +73,13 @@ record TableRequests(String name, List<byte[]> bytes) {
     /** Writes of items with 200 bytes. Each seed gives another order of the keys. */
     static TableRequests smallPuts(Signer signer, int seed) {
         var random = new Random(seed);
-        String item =
-                "{\"TableName\":\"single\",\"Item\":{\"id\":{\"S\":\"key-%d\"},\"t\":{\"S\":\"%s\"}}}";
-        return of(
-                signer,
-                "PutItem",
-                "PutItem",
-                _ -> item.formatted(random.nextInt(KEYS), "x".repeat(200)));
+
+        return of(signer, "PutItem", "PutItem", _ -> smallPut(random.nextInt(KEYS)));
+    }
+
+    private static String smallPut(int key) {
+        return "{\"TableName\":\"single\",\"Item\":{\"id\":{\"S\":\"key-%d\"},\"t\":{\"S\":\"%s\"}}}"
+                .formatted(key, "x".repeat(200));
     }
 
     private static TableRequests of(

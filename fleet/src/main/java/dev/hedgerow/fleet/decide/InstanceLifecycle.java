@@ -63,15 +63,33 @@ public final class InstanceLifecycle {
     }
 
     public Instance heartbeat(Instance node) {
+        return store.transact(tx -> renew(tx, InstanceRows.current(tx, node)));
+    }
+
+    /**
+     * Renews the heartbeats of the instances that this node has heard. It renews its own only if no
+     * other node does.
+     *
+     * @param overdue the age of a heartbeat that no other node renews
+     */
+    public Instance heartbeat(Instance node, List<InstanceId> heard, Duration overdue) {
         return store.transact(tx -> {
-            Instant now = RegistryRowCodec.now(clock);
             Instance row = InstanceRows.current(tx, node);
-            InstanceRows.beat(tx, row.id(), now);
-            Instance beaten =
-                    new Instance(
-                            row.id(), row.spec(), row.state(), row.epoch(), row.incarnation(), now);
-            return row.state() == InstanceState.LOST ? alive(tx, beaten) : beaten;
+            Instant now = RegistryRowCodec.now(clock);
+            heard.forEach(id -> InstanceRows.beat(tx, id, now));
+            return row.state() == InstanceState.LOST || row.beat().plus(overdue).isBefore(now)
+                    ? renew(tx, row)
+                    : row;
         });
+    }
+
+    private Instance renew(Transaction tx, Instance row) {
+        Instant now = RegistryRowCodec.now(clock);
+        InstanceRows.beat(tx, row.id(), now);
+        var renewed =
+                new Instance(
+                        row.id(), row.spec(), row.state(), row.epoch(), row.incarnation(), now);
+        return row.state() == InstanceState.LOST ? alive(tx, renewed) : renewed;
     }
 
     private static Instance alive(Transaction tx, Instance row) {

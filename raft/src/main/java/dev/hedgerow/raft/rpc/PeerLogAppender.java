@@ -117,7 +117,7 @@ final class PeerLogAppender extends LogAppenderBase {
         entriesDue.drainPermits();
         TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
         if (firstAvailable != null) {
-            askForSnapshot(firstAvailable);
+            askForSnapshot(firstToSend(firstAvailable));
         } else if (needsProbe || hasAppendEntries()) {
             sendEntries();
         } else {
@@ -125,13 +125,22 @@ final class PeerLogAppender extends LogAppenderBase {
         }
     }
 
+    /**
+     * A request names the entry before its first one, so the oldest entry of a shortened log cannot
+     * be sent.
+     */
+    private TermIndex firstToSend(TermIndex oldest) {
+        long index = oldest.getIndex();
+        return index == RaftLog.LEAST_VALID_LOG_INDEX || getPrevious(index) != null
+                ? oldest
+                : TermIndex.valueOf(oldest.getTerm(), index + 1);
+    }
+
     private void sendEntries() throws IOException {
         FollowerInfo follower = getFollower();
         long first = follower.getNextIndex();
         TermIndex previous = getPrevious(first);
-        if (previous == null
-                && first > RaftLog.LEAST_VALID_LOG_INDEX
-                && first != follower.getSnapshotIndex() + 1) {
+        if (previous == null && first > RaftLog.LEAST_VALID_LOG_INDEX) {
             throw new IOException("The log has dropped entry %d".formatted(first - 1));
         }
         List<LogEntryProto> entries = entriesFrom(first);

@@ -107,6 +107,10 @@ final class PeerRpc implements RaftServerRpc {
     }
 
     private MessageLite append(byte[] message) throws IOException {
+        if (context.hasFailed().getAsBoolean()) {
+            // the entries of the failed write are still in memory, and Ratis would acknowledge them
+            throw new IOException("The log of %s has failed".formatted(server.getId()));
+        }
         try {
             return server.appendEntries(AppendEntriesRequestProto.parseFrom(message));
         } catch (IOException e) {

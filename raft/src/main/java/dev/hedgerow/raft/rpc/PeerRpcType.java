@@ -2,6 +2,7 @@ package dev.hedgerow.raft.rpc;
 
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.kernel.Environment;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeer;
@@ -26,6 +27,7 @@ public final class PeerRpcType implements RpcType {
      *
      * @param port on which the transport listens
      * @param learned gets each member with its address, also one that is not yet in the log
+     * @param hasFailed whether a write to the log of this node has failed
      * @param failed called if the log of this node has refused entries that it should accept
      */
     public record Context(
@@ -33,6 +35,7 @@ public final class PeerRpcType implements RpcType {
             int port,
             Environment environment,
             Consumer<RaftPeer> learned,
+            BooleanSupplier hasFailed,
             Consumer<Throwable> failed) {
         /** The parameters for the server of Ratis. */
         public Parameters parameters() {

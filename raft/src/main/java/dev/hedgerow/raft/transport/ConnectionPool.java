@@ -22,7 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>One thread at a time opens a connection, independently of the deadlines of requests. So a slow
  * node does not get a handshake for each request that has timed out. Each service has its own limit
- * of requests, so no service can take the connections of the log or the lease.
+ * of requests, and taking the last idle connection opens the next one. So slow requests do not
+ * delay the log or the lease.
  */
 final class ConnectionPool {
     static final int REQUESTS_MAX = 16;
@@ -93,6 +94,9 @@ final class ConnectionPool {
                 if (next != null) {
                     next.closeAt(deadline);
                     requests.merge(service, 1, Integer::sum);
+                    if (idle.isEmpty()) {
+                        var _ = connect();
+                    }
                     return next;
                 }
                 Future<Boolean> awaited = isAllowed ? connect() : null;
@@ -136,7 +140,7 @@ final class ConnectionPool {
         if (attempt.isDone()) {
             var next = new CompletableFuture<Boolean>();
             attempt = next;
-            threads.start("peer-connect", () -> open(next));
+            threads.startDedicated("peer-connect", () -> open(next));
         }
         return attempt;
     }
@@ -180,7 +184,8 @@ final class ConnectionPool {
             var _ = request(KEEP_ALIVE, new byte[0], clock.deadline(KEEP_ALIVE_MAX));
             change(this::fill);
         } catch (IOException _) {
-            // the node does not run, and the next keep-alive follows
+            // the other connections are as old, and each would cost a request its timeout
+            closeIdle();
         }
     }
 

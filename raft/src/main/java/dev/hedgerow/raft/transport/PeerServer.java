@@ -18,9 +18,9 @@ import java.util.concurrent.Semaphore;
 /**
  * The port for the requests of other nodes.
  *
- * <p>An authenticated connection has a platform thread, so queries that occupy all carriers of
- * virtual threads delay no heartbeat. Connections without a certificate cannot exclude a member: if
- * there are too many handshakes, the oldest one ends.
+ * <p>Each connection has a platform thread, so queries that occupy all carriers of virtual threads
+ * delay no heartbeat. Connections without a certificate cannot exclude a member: if there are too
+ * many handshakes, the oldest one ends.
  */
 final class PeerServer implements AutoCloseable {
     static final int HANDSHAKES_MAX = 128;
@@ -70,7 +70,7 @@ final class PeerServer implements AutoCloseable {
                 while (!handshakes.offer(connection)) {
                     Optional.ofNullable(handshakes.poll()).ifPresent(Connection::close);
                 }
-                threads.start("peer-handshake", () -> authenticate(connection));
+                threads.startDedicated("peer-requests", () -> authenticate(connection));
             } catch (IOException e) {
                 if (port.isOpen()) {
                     LOG.log(
@@ -87,8 +87,7 @@ final class PeerServer implements AutoCloseable {
         try {
             InstanceId from = connection.handshake();
             if (handshakes.remove(connection) && slots.tryAcquire()) {
-                threads.startDedicated("peer-requests", () -> serve(from, connection));
-                return;
+                serve(from, connection);
             }
         } catch (IOException _) {
             // the other side reports the reason

@@ -120,8 +120,15 @@ public final class Node implements AutoCloseable {
         meters = new NodeMeters(fleet, graphs, queries, operations, environment);
         volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
-        heartbeat = fleet.startHeartbeat(fleet.ready(joined), () -> LOG.severe(DEPOSED));
+        heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+    }
+
+    private Heartbeat startHeartbeat(Instance self) {
+        return fleet.startHeartbeat(
+                self,
+                () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
+                () -> LOG.severe(DEPOSED));
     }
 
     private Store store(NodeConfiguration configuration, Environment environment) {

@@ -40,7 +40,12 @@ final class ContendedKeys {
      *
      * @param ticket lower for a node that has waited longer
      */
-    private record Conflicts(long ticket, int count, Deadline end) {}
+    private record Conflicts(long ticket, int count, Deadline end) {
+        /** A reservation is not extended, because its node can lose to blind writes for ever. */
+        Conflicts plus(Conflicts next) {
+            return new Conflicts(ticket, count + 1, count < CONFLICTS_MIN ? next.end : end);
+        }
+    }
 
     ContendedKeys(Clock clock) {
         this.clock = clock;
@@ -92,9 +97,7 @@ final class ContendedKeys {
         }
         var nodes = new LinkedHashMap<>(current(key));
         nodes.merge(
-                id.node(),
-                new Conflicts(tickets++, 1, clock.deadline(RESERVED)),
-                (before, now) -> new Conflicts(before.ticket, before.count + 1, now.end));
+                id.node(), new Conflicts(tickets++, 1, clock.deadline(RESERVED)), Conflicts::plus);
         keys.putLast(key, nodes);
         if (keys.size() > KEYS_MAX) {
             keys.pollFirstEntry();
