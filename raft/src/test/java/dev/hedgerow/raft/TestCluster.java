@@ -17,9 +17,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Nodes in one process, with their logs on disk and their requests over TCP with TLS. */
@@ -32,7 +32,7 @@ final class TestCluster implements AutoCloseable {
     private final Map<InstanceId, String> addresses = new HashMap<>();
     private final Map<InstanceId, Store> stores = new TreeMap<>();
     private final Map<InstanceId, RatisLog> logs = new HashMap<>();
-private final Map<Integer, HedgerowException> failures = new ConcurrentHashMap<>();
+    private final Map<Integer, HedgerowException> failures = new ConcurrentHashMap<>();
 
     TestCluster(Path folder) {
         this.folder = folder;
@@ -98,14 +98,24 @@ private final Map<Integer, HedgerowException> failures = new ConcurrentHashMap<>
                         log.transport()));
     }
 
-    private LogListener listener(int number) { return new LogListener() { @Override public void outdated() {}
+    private LogListener listener(int number) {
+        return new LogListener() {
+            @Override
+            public void outdated() {}
 
-@Override public void failed(HedgerowException failure) { failures.put(number, failure); } }; }
+            @Override
+            public void failed(HedgerowException failure) {
+                failures.put(number, failure);
+            }
+        };
+    }
 
-/** Why the log of a node cannot go on, if it has reported that. */
-Optional<HedgerowException> failure(int number) { return Optional.ofNullable(failures.get(number)); }
+    /** Why the log of a node cannot go on, if it has reported that. */
+    Optional<HedgerowException> failure(int number) {
+        return Optional.ofNullable(failures.get(number));
+    }
 
-RatisLog ratis(int number) {
+    RatisLog ratis(int number) {
         return Objects.requireNonNull(logs.get(node(number)));
     }
 

@@ -30,7 +30,9 @@ final class PackagesTest {
     private static final Set<String> FOR_TESTS =
             Set.of(
                     "dev.hedgerow.packagednode.PackagedCommand",
-                    "dev.hedgerow.packagednode.PageExamples");
+                    "dev.hedgerow.packagednode.PageExamples",
+                    "dev.hedgerow.testsupport.Mutant",
+                    "dev.hedgerow.testsupport.TestStores");
 
     /** No module uses these, because they are programs. */
     private static final Set<String> PROGRAMS =

@@ -3,7 +3,10 @@ package dev.hedgerow.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.KeyRange;
@@ -13,6 +16,7 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -114,6 +118,32 @@ final class ReplicatedTransactionsTest {
 
             assertThatThrownBy(() -> increment(follower, "row"))
                     .hasMessageContaining("bulk load is writing");
+        });
+    }
+
+    @Test
+    void K13_transactionWithoutALeaderEndsAtItsOwnDeadline() {
+        play(nodes -> {
+            Store alone = nodes.follower();
+            nodes.stores.stream()
+                    .filter(store -> !store.equals(alone))
+                    .forEach(store -> nodes.machine.crash(nodes.stores.indexOf(store)));
+            TransactionOptions options = TransactionOptions.DEFAULT.withCheckedReads();
+            Clock clock = nodes.environment.clock();
+            var _ =
+                    Task.call(
+                            nodes.environment.threads(),
+                            "patient",
+                            () ->
+                                    alone.transact(
+                                            options.withTimeout(TransactionOptions.TIMEOUT_MAX),
+                                            tx -> increment(tx, "patient")));
+            clock.sleep(Duration.ofSeconds(2));
+            Deadline end = clock.deadline(options.timeout().plusSeconds(1));
+
+            assertThatThrownBy(() -> alone.transact(options, tx -> increment(tx, "row")))
+                    .isInstanceOf(HedgerowException.class);
+            assertThat(end.passed(clock)).as("its deadline has passed").isFalse();
         });
     }
 }

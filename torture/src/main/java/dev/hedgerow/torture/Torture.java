@@ -148,10 +148,12 @@ public final class Torture {
                 progress.accept("%4d s  %s".formatted(seconds, what));
                 counts.merge(fault, 1, Integer::sum);
                 environment.clock().sleep(CALM);
-                
+
                 // otherwise the next restart would hide a node that does not recover
-                clients.readEverywhere(
-                        node -> { causes.startEnded(progress); return registers.getLast().read(node, environment.random()); });
+                clients.readEverywhere(node -> {
+                    causes.startEnded(progress);
+                    return registers.getLast().read(node, environment.random());
+                });
             }
             clients.stop();
             workloads.forEach(workload -> clients.readEverywhere(workload::readAll));

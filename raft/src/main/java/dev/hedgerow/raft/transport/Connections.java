@@ -74,10 +74,16 @@ final class Connections implements AutoCloseable {
         return connection;
     }
 
-    void closeExpired() { for (Connection connection : open) { if (connection.deadline().passed(clock)) { connection.close(); } }
-open.removeIf(connection -> !connection.isOpen()); }
+    void closeExpired() {
+        for (Connection connection : open) {
+            if (connection.deadline().passed(clock)) {
+                connection.close();
+            }
+        }
+        open.removeIf(connection -> !connection.isOpen());
+    }
 
-boolean isClosed() {
+    boolean isClosed() {
         return isClosed;
     }
 

@@ -119,7 +119,11 @@ final class Raft {
     }
 
     private long configurationIndex() {
-        long index = log.size();
+        return configurationUpTo(log.size());
+    }
+
+    private long configurationUpTo(long last) {
+        long index = last;
         while (index > 0 && entry(index).voters().isEmpty()) {
             index--;
         }
@@ -187,10 +191,10 @@ final class Raft {
         postponeElection();
     }
 
-    /** Starts an election, unless this node leads or is not a voter. */
+    /** Starts an election, unless this node leads or cannot be elected. */
     void campaign() {
         postponeElection();
-        if (role == Role.LEADER || voters().stream().noneMatch(voters -> voters.contains(self))) {
+        if (role == Role.LEADER || !mayCampaign()) {
             return;
         }
         beginTerm(term + 1);
@@ -201,6 +205,20 @@ final class Raft {
         var request = new VoteRequest(term, position(log.size()));
         others.forEach(node -> send(node, request));
         leadIfElected();
+    }
+
+    /**
+     * Until its removal is committed, only a removed node may have the newest log (dissertation,
+     * section 4.2.2).
+     */
+    private boolean mayCampaign() {
+        long newest = configurationIndex();
+        return isVoterAt(newest) || (commit < newest && isVoterAt(configurationUpTo(newest - 1)));
+    }
+
+    private boolean isVoterAt(long index) {
+        return index > 0
+                && entry(index).voters().stream().anyMatch(voters -> voters.contains(self));
     }
 
     private void beginTerm(long next) {

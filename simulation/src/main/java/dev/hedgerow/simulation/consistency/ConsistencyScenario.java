@@ -61,9 +61,9 @@ public record ConsistencyScenario() implements Scenario {
                                     .start("client", () -> work(workload, store, world));
                         }
                     });
-            readEverywhere(workload, machine.awaitStores(), world.outside().clock());
+            readEverywhere(workload, machine, world.outside().clock());
             List<Store> restarted = machine.runWithoutFaults((_, _, _) -> {});
-            readEverywhere(workload, restarted, world.outside().clock());
+            readEverywhere(workload, machine, world.outside().clock());
             ClusterMachine.checkChecksums(restarted);
             workload.check();
         });
@@ -90,15 +90,17 @@ public record ConsistencyScenario() implements Scenario {
     }
 
     private static void readEverywhere(
-            ConsistencyWorkload workload, List<Store> stores, Clock clock) {
+            ConsistencyWorkload workload, ClusterMachine machine, Clock clock) {
+        List<Store> stores = machine.awaitStores();
         Deadline deadline = clock.deadline(RECOVERY_MAX);
         for (Store store : stores) {
             while (!workload.read(store)) {
                 InvariantViolation.unless(
                         !deadline.passed(clock),
-                        "node %d refuses reads %s after the last fault",
+                        "node %d refuses reads %s after the last fault: %s",
                         stores.indexOf(store),
-                        RECOVERY_MAX);
+                        RECOVERY_MAX,
+                        machine);
                 clock.sleep(PAUSE);
             }
         }

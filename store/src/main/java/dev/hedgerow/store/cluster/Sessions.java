@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.cluster.Leader.SessionStart;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -28,7 +29,12 @@ final class Sessions {
     private final RandomGenerator random;
     private final Supplier<Optional<Leader>> leader;
     private final ReentrantLock lock = new ReentrantLock();
+    private final Condition answered = lock.newCondition();
     private volatile @Nullable Session newest;
+
+    /** Whether a thread begins a session. Only this thread uses the number. */
+    private boolean inFlight;
+
     private long number;
 
     /**
@@ -63,15 +69,34 @@ final class Sessions {
                 if (deadline.passed(clock)) {
                     return Optional.empty();
                 }
-                session = begin();
-                if (session == null) {
-                    clock.sleep(PAUSE);
+                if (inFlight) {
+                    clock.await(lock, answered, deadline.left(clock));
+                } else {
+                    ask();
                 }
+                session = newest;
             }
-            newest = session;
             return Optional.of(session);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Asks without the lock, so that other transactions can end at their own deadlines. */
+    private void ask() {
+        inFlight = true;
+        lock.unlock();
+        try {
+            Session begun = begin();
+            if (begun == null) {
+                clock.sleep(PAUSE);
+            } else {
+                newest = begun;
+            }
+        } finally {
+            lock.lock();
+            inFlight = false;
+            answered.signalAll();
         }
     }
 
