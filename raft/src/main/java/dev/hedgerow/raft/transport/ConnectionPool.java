@@ -88,6 +88,9 @@ final class ConnectionPool {
     private Connection acquire(String service, Deadline deadline) throws IOException {
         lock.lock();
         try {
+            // an attempt that began before this request can have met the previous process of the
+            // node
+            Future<Boolean> earlier = attempt;
             while (!deadline.passed(clock)) {
                 boolean isAllowed = requests.getOrDefault(service, 0) < REQUESTS_MAX;
                 Connection next = isAllowed ? idle.poll() : null;
@@ -100,8 +103,9 @@ final class ConnectionPool {
                     return next;
                 }
                 Future<Boolean> awaited = isAllowed ? connect() : null;
+                boolean isOwn = earlier.isDone();
                 clock.await(lock, changed, deadline.left(clock));
-                if (awaited != null && awaited.state() == Future.State.FAILED) {
+                if (awaited != null && isOwn && awaited.state() == Future.State.FAILED) {
                     throw new IOException(
                             awaited.exceptionNow().getMessage(), awaited.exceptionNow());
                 }
