@@ -1,8 +1,10 @@
 package dev.hedgerow.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hedgerow.tables.Permission;
+import dev.hedgerow.testsupport.TestStores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ final class EventLoopRequestTest {
 
     @Test
     void nonBlockingRequestIsAnsweredWithoutAThread() throws IOException {
+        assumeFalse(TestStores.isReplicated(), "a follower reads on a thread");
         assertThat(ask("PutItem", PUT + "}")).isEqualTo("{}");
         assertThat(ask("GetItem", KEY + "}")).contains("'n':{'N':'1'}");
         assertThat(ask("UpdateItem", KEY + ",'UpdateExpression':'REMOVE n'}")).isEqualTo("{}");
@@ -55,6 +58,7 @@ final class EventLoopRequestTest {
 
     @Test
     void dataOutsideOfMemoryIsReadOnABlockingThread() throws IOException {
+        assumeFalse(TestStores.isReplicated(), "a follower reads on a thread");
         assertThat(ask("PutItem", PUT + "}")).isEqualTo("{}");
         testServer.disk.cold(true);
         assertThat(ask("GetItem", KEY + "}")).contains("'n':{'N':'1'}");
@@ -122,6 +126,7 @@ final class EventLoopRequestTest {
 
     @Test
     void fullDiskIsReportedByBothInterfaces() throws IOException {
+        assumeFalse(TestStores.isReplicated(), "only the leader's disk refuses writes");
         testServer.disk.low(true);
         RawConnection.Got begun = testServer.ask("PutItem", PUT + "}");
         RawConnection.Got waited = testServer.ask("PutItem", PUT + "}" + " ".repeat(70_000));

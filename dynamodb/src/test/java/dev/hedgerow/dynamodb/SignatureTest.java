@@ -1,8 +1,10 @@
 package dev.hedgerow.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hedgerow.dynamodb.protocol.Compression;
+import dev.hedgerow.testsupport.TestStores;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +78,7 @@ final class SignatureTest {
 
     @Test
     void signedRequestIsAnswered() throws IOException {
+        assumeFalse(TestStores.isReplicated(), "a follower reads on a thread");
         RawConnection.Got got = send(signed(), GET);
         assertThat(got.status()).as(got.text()).isEqualTo(200);
         assertThat(got.text()).isEqualTo("{}");
