@@ -62,7 +62,7 @@ public record Mutant(String type, String before, String after) {
     }
 
     /**
-     * Runs a test method with the changed classes, in a class loader of its own.
+     * Runs a test method with the changed classes, in a separate class loader.
      *
      * @param method has no parameters and needs no set-up
      * @return its failure; empty if it passes

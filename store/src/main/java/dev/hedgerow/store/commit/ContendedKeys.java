@@ -41,7 +41,7 @@ final class ContendedKeys {
      * @param ticket lower for a node that has waited longer
      */
     private record Conflicts(long ticket, int count, Deadline end) {
-        /** A reservation is not extended, because its node can lose to blind writes for ever. */
+        /** A reservation is not extended: its node can lose to blind writes each time. */
         Conflicts plus(Conflicts next) {
             return new Conflicts(ticket, count + 1, count < CONFLICTS_MIN ? next.end : end);
         }
