@@ -4,7 +4,7 @@ import { NODE_LINK, api, checkAccessibility, context, control, end, link, page, 
 
 const leader = async () => (await api("GET", "/v1/cluster")).members.find((each) => each.role === "leader");
 const members = page.getByRole("region", { name: "Members" }).getByRole("row");
-const replicas = page.getByRole("region", { name: "Replicas" }).getByRole("row");
+const replicas = page.getByRole("region", { name: "Replicas of group 0" }).getByRole("row");
 const write = (code, message) =>
     api("POST", "/v1/graphs/towns/mutate", { ops: [{ type: "Town", data: { code } }], message });
 
@@ -25,6 +25,12 @@ await step("another member becomes the leader", async () => {
     await page.getByRole("button", { name: "Change the leader" }).click();
     await replicas.filter({ hasText: next.address }).getByText("leader", { exact: true }).waitFor();
     assert.equal((await leader()).node, next.node);
+});
+
+await step("a graph that has moved appears with its group", async () => {
+    await api("POST", "/v1/ranges/move", { graph: "towns", group: 1 });
+    await page.getByText("Group 1 with graph towns").waitFor();
+    await page.getByRole("region", { name: "Replicas of group 1" }).getByText("up to date").nth(2).waitFor();
 });
 
 await step("two tabs go on after a restart of their node, and nothing typed is lost", async () => {

@@ -42,7 +42,13 @@ export interface Replica extends Omit<Member, "silentMillis"> {
 }
 
 export interface Range {
-    group: string;
+    from: string;
+    group: number;
+    content?: string;
+}
+
+export interface Group {
+    group: number;
     term: number;
     committed: number;
     replicas: Replica[];

@@ -9,6 +9,7 @@ import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import {
+    type Group,
     type Instance,
     type Member,
     type Page as Next,
@@ -80,22 +81,32 @@ function Progress({ of: { behind } }: { of: Replica }) {
     );
 }
 
+function owned(group: number, ranges: Range[]): string {
+    const own = ranges.filter((range) => range.group === group);
+    if (own.length === ranges.length) {
+        return "all keys";
+    }
+    const names = new Set(own.map(({ from, content }) => content ?? `the keys from ${from}`));
+    return group === 0 ? "all other keys" : [...names].join(", ") || "no keys";
+}
+
 function Ranges() {
     const all = useQuery({
         queryKey: ["ranges"],
-        queryFn: ({ signal }) => get<{ ranges: Range[] }>("/v1/ranges", signal),
+        queryFn: ({ signal }) => get<{ ranges: Range[]; groups: Group[] }>("/v1/ranges", signal),
         refetchInterval: REFRESH_MS,
     });
     return (
         <Loaded of={all} lines={3}>
-            {({ ranges }) =>
-                ranges.map(({ group, term, committed, replicas }) => (
+            {({ ranges, groups }) =>
+                groups.map(({ group, term, committed, replicas }) => (
                     <div key={group}>
                         <p className="muted">
-                            All keys: term {count(term)}, {plural(committed, "log entry", "log entries")} committed
+                            Group {group} with {owned(group, ranges)}: term {count(term)},{" "}
+                            {plural(committed, "log entry", "log entries")} committed
                         </p>
                         <DataTable
-                            label="Replicas"
+                            label={`Replicas of group ${group}`}
                             head={["Replica", "Role", "Log", "On disk"]}
                             rows={replicas.map((each) => ({
                                 key: each.node,

@@ -29,23 +29,66 @@ public record Cluster(String id, List<Member> members) {
     /** A token with which one node can join. */
     public record JoinToken(String token, Instant expiresAt) {}
 
-    /** The ranges of the store. A cluster has one, with all keys. */
-    public record Ranges(List<Range> ranges) {}
+    /** The ranges of the store in the order of their keys, and the groups that own them. */
+    public record Ranges(List<Range> ranges, List<Group> groups) {}
 
     /**
-     * Keys that one Raft group replicates.
+     * An interval of keys.
+     *
+     * @param from its first key
+     * @param to the first key after it
+     * @param generation the id of the commit that gave it to the group; empty if it has never moved
+     * @param content what was moved, for example {@code graph shop}
+     */
+    public record Range(
+            String from,
+            String to,
+            int group,
+            Optional<String> generation,
+            Optional<String> content) {}
+
+    /**
+     * A request to give a graph, a table or a range to a group.
+     *
+     * @param group an existing group, or the next number
+     * @param segment only these items of the table, as in a parallel scan: {@code 0/2} is the first
+     *     half
+     * @param range the first key of a range
+     */
+    public record Move(
+            int group,
+            Optional<String> graph,
+            Optional<String> table,
+            Optional<String> segment,
+            Optional<String> range) {
+        public static Move ofGraph(String graph, int group) {
+            return new Move(
+                    group,
+                    Optional.of(graph),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        public static Move ofTable(String table, Optional<String> segment, int group) {
+            return new Move(group, Optional.empty(), Optional.of(table), segment, Optional.empty());
+        }
+    }
+
+    /**
+     * A Raft group.
      *
      * @param term grows with every election
      * @param committed the index of the newest committed log entry
      */
-    public record Range(String group, long term, long committed, List<Replica> replicas) {}
+    public record Group(int group, long term, long committed, List<Replica> replicas) {}
 
     /**
-     * The copy of a range on one member. Its numbers are empty if the member does not answer.
+     * The copy of a group on one member. Its numbers are empty if the member does not answer.
      *
      * @param role as in {@link Member}
      * @param behind the committed log entries that it has not applied
-     * @param bytes its approximate size on disk
+     * @param bytes the approximate size of the member's storage, which all groups share
      */
     public record Replica(
             String node,

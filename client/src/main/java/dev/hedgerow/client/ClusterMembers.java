@@ -3,7 +3,6 @@ package dev.hedgerow.client;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,9 +18,14 @@ public final class ClusterMembers {
         return transport.get("/v1/cluster", Cluster.class);
     }
 
-    /** The ranges of the store with their replicas. */
-    public List<Cluster.Range> ranges() {
-        return transport.get("/v1/ranges", Cluster.Ranges.class).ranges();
+    /** The ranges of the store with their groups. */
+    public Cluster.Ranges ranges() {
+        return transport.get("/v1/ranges", Cluster.Ranges.class);
+    }
+
+    /** Splits keys from their range, and gives them to a group. A repeated call changes nothing. */
+    public Cluster.Ranges move(Cluster.Move move) {
+        return transport.post("/v1/ranges/move", move, null, Cluster.Ranges.class);
     }
 
     /** Creates a token with which one node can join. It is not shown again. */
@@ -31,7 +35,13 @@ public final class ClusterMembers {
 
     /** Makes another member the leader. */
     public Cluster transfer(String node) {
-        return transport.post("/v1/cluster/leader", Map.of("node", node), null, Cluster.class);
+        return transfer(node, 0);
+    }
+
+    /** Makes another member the leader of a group. */
+    public Cluster transfer(String node, int group) {
+        return transport.post(
+                "/v1/cluster/leader", Map.of("node", node, "group", group), null, Cluster.class);
     }
 
     /**

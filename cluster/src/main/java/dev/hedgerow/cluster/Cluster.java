@@ -1,6 +1,7 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.MemberRequests.Kind;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.fleet.DurableFiles;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -12,6 +13,7 @@ import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
+import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Store;
@@ -118,14 +120,15 @@ public final class Cluster {
                 copy();
             }
             var events = new LogEvents();
-            var log = new RatisLog(group(), environment, events);
+            var groups = new RatisGroups(group(), environment, events);
+            RatisLog log = groups.system();
             requireOnlyOne(log);
-            Store store = Stores.open(storeFolder(), environment, options, log, log.transport());
+            Store store = Stores.open(storeFolder(), environment, options, groups);
             try {
                 var opened = new ClusterRecords(store, folder.secret(), new Ids(environment));
                 var requests =
                         new MemberRequests(
-                                log,
+                                groups,
                                 opened,
                                 folder.secret(),
                                 settings.addresses().keySet(),
@@ -139,9 +142,9 @@ public final class Cluster {
                     var _ = events.outdated.thenAccept(failure::complete);
                     serve(log, store, opened, requests);
                     var checked =
-                            new FullDiskCheck(
+                            new MemberChecks(
                                     store, data, requests, environment.clock(), failure::complete);
-                    environment.threads().start("cluster-disk", checked::run);
+                    checked.start(environment.threads());
                     return checked;
                 }
             } catch (RuntimeException | Error e) {
@@ -185,7 +188,7 @@ public final class Cluster {
             DurableFiles.delete(image);
             fetch(log, image);
             DurableFiles.delete(storeFolder());
-            var _ = Backups.restore(image, storeFolder());
+            var _ = Backups.restoreReplica(image, storeFolder());
             folder.setCopied(true);
         } finally {
             DurableFiles.delete(image);
@@ -221,7 +224,7 @@ public final class Cluster {
     /** A node that ended because its disk was full continues by itself when there is room. */
     private void awaitRoom() {
         var report = environment.clock().deadline(Duration.ZERO);
-        while (FullDiskCheck.room(data) < ROOM_MIN) {
+        while (MemberChecks.room(data) < ROOM_MIN) {
             if (report.passed(environment.clock())) {
                 report = environment.clock().deadline(REPORT_EVERY);
                 LOG.log(
@@ -268,7 +271,7 @@ public final class Cluster {
                 throw failure.join();
             }
             try {
-                store.snapshot().close();
+                store.catchUp();
                 return true;
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.NOT_READY && e.failure() != Failure.UNAVAILABLE) {
@@ -292,12 +295,14 @@ public final class Cluster {
     }
 
     /**
-     * Asks the leader to add this node, which changes nothing if it is a member. Without a leader,
+     * Asks the leaders to add this node, which changes nothing if it is a member. Without a leader,
      * nothing happens, and the next attempt follows.
      */
     private void enter(MemberRequests requests) {
         try {
-            var _ = requests.ask(Kind.ADD, settings.node(), settings.address());
+            for (int group = 0; group < requests.groups().count(); group++) {
+                var _ = requests.ask(group, Kind.ADD, settings.node(), settings.address());
+            }
         } catch (HedgerowException e) {
             if (e.failure() != Failure.NOT_READY && e.failure() != Failure.UNAVAILABLE) {
                 throw e;
@@ -309,7 +314,7 @@ public final class Cluster {
         new StoreCopies(store, data.resolve("scratch").resolve("images"), environment.clock())
                 .serve(log.transport());
         ReplicaChecksums.serve(store, log.transport());
-        ReplicaStatus.serve(log, store);
+        ReplicaStatus.serve(requests.groups(), store);
         records = opened;
         members = requests;
     }
@@ -337,18 +342,17 @@ public final class Cluster {
 
     /** What this node knows about its cluster now, for metrics. */
     public ClusterStatus status() {
-        RatisLog log = requests().log();
-        return ClusterStatus.of(log, records().store());
+        return ClusterStatus.of(requests().groups(), records().store());
     }
 
     /** The members, as the leader knows them. */
     public List<ClusterMember> members() {
-        return requests().ask(Kind.LIST, "", "");
+        return requests().ask(RaftGroups.SYSTEM, Kind.LIST, "", "");
     }
 
-    /** The state of a member's replica; empty if the member does not answer within a second. */
-    public Optional<ReplicaStatus> replica(InstanceId member) {
-        return ReplicaStatus.of(member, requests().log(), records().store());
+    /** The Raft groups, in the order of their numbers. */
+    public List<GroupStatus> groups() {
+        return GroupStatus.of(requests(), records().store());
     }
 
     /** This node and the members that answer its heartbeats; empty unless it leads. */
@@ -434,7 +438,7 @@ public final class Cluster {
      * @throws HedgerowException WRONG_STATE if the remaining nodes that run are no majority
      */
     public List<ClusterMember> remove(InstanceId node) {
-        return requests().ask(Kind.REMOVE, node.value(), "");
+        return requests().ask(RaftGroups.SYSTEM, Kind.REMOVE, node.value(), "");
     }
 
     /**
@@ -466,8 +470,13 @@ public final class Cluster {
         }
     }
 
-    /** Makes another node the leader. */
-    public List<ClusterMember> transfer(InstanceId node) {
-        return requests().ask(Kind.TRANSFER, node.value(), "");
+    /** Makes another node the leader of a Raft group. */
+    public List<ClusterMember> transfer(int group, InstanceId node) {
+        if (group < 0 || group >= requests().groups().count()) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "There is no group %d; 'hedgerow cluster ranges' lists them".formatted(group));
+        }
+        return requests().ask(group, Kind.TRANSFER, node.value(), "");
     }
 }

@@ -2,10 +2,12 @@ package dev.hedgerow.cluster;
 
 import dev.hedgerow.raft.GroupMember;
 import dev.hedgerow.raft.LogStatus;
+import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What a member knows about its cluster.
@@ -17,6 +19,9 @@ import java.util.List;
  * @param voters the number of voting members
  * @param learners the number of members with a copy only
  * @param silent the members that do not answer; only the leader knows them
+ * @param groups the number of Raft groups; the values before are those of the system group
+ * @param groupsLed how many of them this node leads
+ * @param lag the committed entries of all groups that this node has not applied
  */
 public record ClusterStatus(
         long term,
@@ -25,10 +30,15 @@ public record ClusterStatus(
         Store.Leadership leadership,
         int voters,
         int learners,
-        int silent) {
+        int silent,
+        int groups,
+        int groupsLed,
+        long lag) {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(3);
 
-    static ClusterStatus of(RatisLog log, Store store) {
+    static ClusterStatus of(RatisGroups groups, Store store) {
+        List<RatisLog> logs = IntStream.range(0, groups.count()).mapToObj(groups::log).toList();
+        RatisLog log = groups.system();
         List<GroupMember> members = log.members().all();
         int voters = (int) members.stream().filter(GroupMember::isVoter).count();
         long silent =
@@ -44,6 +54,12 @@ public record ClusterStatus(
                 store.leadership(),
                 voters,
                 members.size() - voters,
-                (int) silent);
+                (int) silent,
+                logs.size(),
+                (int) logs.stream().filter(each -> each.members().isLeading()).count(),
+                logs.stream()
+                        .map(RatisLog::status)
+                        .mapToLong(each -> Math.max(0, each.committed() - each.applied()))
+                        .sum());
     }
 }

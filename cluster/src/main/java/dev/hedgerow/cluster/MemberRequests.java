@@ -1,12 +1,14 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.GroupMember;
 import dev.hedgerow.raft.GroupMembers;
+import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,10 +16,20 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 
-/** Requests about the members of a cluster. Every node sends them, and the leader answers. */
+/**
+ * Requests about the members of a cluster. Every node sends them, and the leader of a group
+ * answers.
+ *
+ * <p>The system group decides who is a member. Its leader makes the same changes in the other
+ * groups.
+ */
 final class MemberRequests {
     private static final Logger LOG = System.getLogger(MemberRequests.class.getName());
     private static final String SERVICE = "members";
@@ -29,6 +41,7 @@ final class MemberRequests {
     private static final Set<Failure> ELSEWHERE =
             EnumSet.of(Failure.NOT_READY, Failure.UNAVAILABLE, Failure.SHUTTING_DOWN);
 
+    private final RatisGroups groups;
     private final RatisLog log;
     private final ClusterRecords records;
     private final byte[] secret;
@@ -36,16 +49,20 @@ final class MemberRequests {
     private final Clock clock;
     private final InstanceId self;
 
+    /** Held while this node changes the members of other groups. */
+    private final ReentrantLock changes = new ReentrantLock();
+
     /**
      * @param known the members when this node joined
      */
     MemberRequests(
-            RatisLog log,
+            RatisGroups groups,
             ClusterRecords records,
             byte[] secret,
             Set<InstanceId> known,
             Clock clock) {
-        this.log = log;
+        this.groups = groups;
+        this.log = groups.system();
         this.records = records;
         this.secret = secret.clone();
         this.known = Set.copyOf(known);
@@ -66,7 +83,7 @@ final class MemberRequests {
     }
 
     /** A request; node and address are empty if it needs none. */
-    record Request(Kind kind, String node, String address) {}
+    record Request(int group, Kind kind, String node, String address) {}
 
     /** All members. */
     record Members(List<ClusterMember> members) {
@@ -79,12 +96,16 @@ final class MemberRequests {
         return log;
     }
 
+    RatisGroups groups() {
+        return groups;
+    }
+
     void serve(PeerTransport transport) {
         transport.serve(SERVICE, (_, request) -> answer(Json.read(request, Request.class)));
     }
 
     private byte[] answer(Request request) {
-        GroupMembers members = log.members();
+
         if (request.kind() == Kind.SECRET) {
             return secret;
         }
@@ -99,57 +120,113 @@ final class MemberRequests {
             }
             return new byte[0];
         }
+        GroupMembers members = groups.log(request.group()).members();
         members.requireLeader();
         switch (request.kind()) {
-            case ADD -> add(new InstanceId(request.node()), request.address());
-            case REMOVE -> remove(new InstanceId(request.node()));
+            case ADD -> add(members, new InstanceId(request.node()), request.address());
+            case REMOVE -> remove(request.group(), new InstanceId(request.node()));
             case TRANSFER -> members.transfer(new InstanceId(request.node()));
             case LIST, SECRET, PING, CAN_LEAD -> {}
         }
         return Json.write(new Members(members.all().stream().map(ClusterMember::of).toList()));
     }
 
-    private void add(InstanceId node, String address) {
+    private void add(GroupMembers members, InstanceId node, String address) {
         if (records.isRemoved(node)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "%s was removed from the cluster; let it join again with an empty data folder"
                             .formatted(node));
         }
-        log.members().add(node, address);
+        members.add(node, address);
     }
 
-    private void remove(InstanceId node) {
+    private void remove(int group, InstanceId node) {
+        GroupMembers members = groups.log(group).members();
         if (node.equals(self)) {
             InstanceId next =
-                    successor()
+                    successor(members)
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
                                             "%s is the only voting node that runs"
                                                     .formatted(node)));
-            log.members().transfer(next);
+            members.transfer(next);
             throw HedgerowException.of(
                     Failure.NOT_READY, "%s leads the cluster now".formatted(next));
         }
-        log.members().remove(node, this::isRunning);
-        records.remove(node);
+        if (group != RaftGroups.SYSTEM) {
+            members.remove(node, this::isRunning);
+            return;
+        }
+        changes.lock();
+        try {
+            // the node ends when it has left the system group, and the other groups may need its
+            // vote
+            for (int other = 1; other < groups.count(); other++) {
+                var _ = ask(other, Kind.REMOVE, node.value(), "");
+            }
+            members.remove(node, this::isRunning);
+            records.remove(node);
+        } finally {
+            changes.unlock();
+        }
+    }
+
+    /** Gives a group the members of the system group, if this node leads that one. */
+    void reconcile(int group) {
+        if (!log.members().isLeading()) {
+            return;
+        }
+        var votes = new TreeMap<InstanceId, Boolean>();
+        ask(group, Kind.LIST, "", "")
+                .forEach(member -> votes.put(new InstanceId(member.node()), member.votes()));
+        changes.lock();
+        try {
+            List<GroupMember> wanted = log.members().all();
+            for (InstanceId node : votes.keySet()) {
+                if (wanted.stream().noneMatch(member -> member.node().equals(node))
+                        && records.isRemoved(node)) {
+                    var _ = ask(group, Kind.REMOVE, node.value(), "");
+                }
+            }
+            for (GroupMember member : wanted) {
+                if (!Objects.equals(votes.get(member.node()), member.isVoter())
+                        && isRunning(member.node())) {
+                    var _ = ask(group, Kind.ADD, member.node().value(), member.address());
+                }
+            }
+        } finally {
+            changes.unlock();
+        }
     }
 
     /** Another member that can lead. */
-    private Optional<InstanceId> successor() {
-        return log.members().all().stream()
+    private Optional<InstanceId> successor(GroupMembers members) {
+        return members.all().stream()
                 .filter(member -> member.isVoter() && !member.node().equals(self))
                 .map(GroupMember::node)
                 .filter(node -> answers(log.transport(), node, Kind.CAN_LEAD))
                 .findFirst();
     }
 
-    /** Gives the leadership to another member, if this node leads and another one can. */
+    /** Whether this node leads any group. */
+    boolean leads() {
+        return IntStream.range(0, groups.count())
+                .anyMatch(group -> groups.log(group).members().isLeading());
+    }
+
+    /** Gives each group that this node leads to another member, if one can lead. */
     void stepDown() {
+        for (int group = groups.count() - 1; group >= 0; group--) {
+            stepDown(groups.log(group).members());
+        }
+    }
+
+    private void stepDown(GroupMembers members) {
         try {
-            if (log.members().isLeading()) {
-                successor().ifPresent(log.members()::transfer);
+            if (members.isLeading()) {
+                successor(members).ifPresent(members::transfer);
             }
         } catch (HedgerowException e) {
             LOG.log(Level.INFO, "The members elect the next leader: {0}", e.getMessage());
@@ -171,7 +248,7 @@ final class MemberRequests {
                     transport.request(
                             node,
                             SERVICE,
-                            Json.write(new Request(kind, node.value(), "")),
+                            Json.write(new Request(RaftGroups.SYSTEM, kind, node.value(), "")),
                             PING_TIMEOUT);
             return true;
         } catch (HedgerowException _) {
@@ -180,12 +257,12 @@ final class MemberRequests {
     }
 
     /** Asks the leader, and waits for one if there is none. */
-    List<ClusterMember> ask(Kind kind, String node, String address) {
-        var request = new Request(kind, node, address);
+    List<ClusterMember> ask(int group, Kind kind, String node, String address) {
+        var request = new Request(group, kind, node, address);
         var deadline = clock.deadline(TIMEOUT);
         while (true) {
             HedgerowException failure = null;
-            for (InstanceId target : candidates()) {
+            for (InstanceId target : candidates(group)) {
                 try {
                     byte[] answer =
                             target.equals(self)
@@ -208,10 +285,10 @@ final class MemberRequests {
     }
 
     /** The leader first, if it is known. */
-    private Set<InstanceId> candidates() {
+    private Set<InstanceId> candidates(int group) {
         var candidates = new LinkedHashSet<InstanceId>();
         try {
-            log.membership().leader().ifPresent(candidates::add);
+            groups.log(group).membership().leader().ifPresent(candidates::add);
             log.membership().voters().forEach(candidates::addAll);
         } catch (HedgerowException _) {
             // the cluster has removed this node
@@ -224,6 +301,9 @@ final class MemberRequests {
     /** Gets the secret of the cluster before this node has a store. */
     static byte[] secret(PeerTransport transport, InstanceId member) {
         return transport.request(
-                member, SERVICE, Json.write(new Request(Kind.SECRET, "", "")), TIMEOUT);
+                member,
+                SERVICE,
+                Json.write(new Request(RaftGroups.SYSTEM, Kind.SECRET, "", "")),
+                TIMEOUT);
     }
 }

@@ -14,6 +14,9 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisLog;
+import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -29,10 +32,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -105,10 +110,10 @@ class ClusterTest {
         }
     }
 
-    private static void write(Store store, long number) {
+    private static void write(Store store, long... numbers) {
         store.transact(tx -> {
-            tx.put(ROWS.key(number), Tuple.of(number));
-            return number;
+            LongStream.of(numbers).forEach(number -> tx.put(ROWS.key(number), Tuple.of(number)));
+            return numbers;
         });
     }
 
@@ -162,6 +167,77 @@ class ClusterTest {
         assertThat(founder.cluster().members()).hasSize(2);
         write(last.store(), 3);
         assertThat(has(founder.store(), 3)).isTrue();
+    }
+
+    private Member join(Member member, String name) throws IOException {
+        setup(folder.resolve(name)).join(member.url(), member.cluster().createToken());
+        return start(folder.resolve(name));
+    }
+
+    /** Founds a cluster whose group 1 has the rows from 100. */
+    private Member foundWithTwoGroups() throws IOException {
+        found(folder.resolve("first"));
+        Member founder = start(folder.resolve("first"));
+        founder.store().move(List.of(new KeyRange(ROWS.key(100), ROWS.key(200))), 1);
+        return founder;
+    }
+
+    @Test
+    void membersJoinAndLeaveAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        write(founder.store(), 100);
+        Member second = join(founder, "second");
+        Member third = join(founder, "third");
+        assertThat(third.cluster().groups())
+                .hasSize(2)
+                .allSatisfy(group ->
+                        assertThat(group.replicas())
+                                .hasSize(3)
+                                .allMatch(replica -> replica.member().votes()));
+
+        third.cluster().remove(founder.cluster().self());
+        founder.store().close();
+        third.cluster().remove(second.cluster().self());
+        second.store().close();
+        write(third.store(), 101);
+        third.store().close();
+        assertFailure(
+                () -> found(folder.resolve("third")), Failure.WRONG_STATE, "several Raft groups");
+
+        Member alone = start(folder.resolve("third"));
+        assertThat(has(alone.store(), 100) && has(alone.store(), 101)).isTrue();
+        assertThat(alone.cluster().groups())
+                .allSatisfy(group -> assertThat(group.replicas()).hasSize(1));
+    }
+
+    @Test
+    void K15_backupHasAllOfATransactionOrNothing() throws IOException {
+        Member founder = foundWithTwoGroups();
+        Member second = join(founder, "second");
+        write(founder.store(), 1, 101);
+        second.store().catchUp();
+        second.cluster()
+                .requests()
+                .groups()
+                .log(1)
+                .transport()
+                .serve(
+                        "raft-append",
+                        (_, _) -> {
+                            throw HedgerowException.of(Failure.UNAVAILABLE, "The entries are lost");
+                        });
+        write(founder.store(), 2, 102);
+        assertThat(has(second.store(), 2)).isTrue();
+
+        Backup backup = second.store().backup(folder.resolve("backup"));
+        Path restored = folder.resolve("restored");
+        Backups.restore(folder.resolve("backup"), restored.resolve("store"));
+        found(restored);
+        Store store = start(restored).store();
+        assertThat(LongStream.of(1, 101, 2, 102).filter(row -> has(store, row)))
+                .containsExactly(1L, 101L);
+        assertThat(store.lastCommitted()).isGreaterThan(backup.stamp());
+        assertThat(store.ranges()).hasSize(1);
     }
 
     @Test

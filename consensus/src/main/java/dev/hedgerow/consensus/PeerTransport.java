@@ -25,4 +25,9 @@ public interface PeerTransport {
      *     handler are thrown as they are.
      */
     byte[] request(InstanceId node, String service, byte[] request, Duration timeout);
+
+    /** The same connections, with separate services for one of the {@link RaftGroups}. */
+    default PeerTransport ofGroup(int group) {
+        return group == RaftGroups.SYSTEM ? this : new GroupTransport(this, group);
+    }
 }

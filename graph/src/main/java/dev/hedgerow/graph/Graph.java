@@ -71,6 +71,11 @@ public final class Graph {
         return entry;
     }
 
+    /** The keys of the store that hold the branches, rows and history of this graph. */
+    public KeyRange keys() {
+        return GraphKeys.all(id());
+    }
+
     /** The schema of a branch. */
     public Schema schema(String branch) {
         return graphContext.rows(branches.find(branch).schemaVersion()).schema();

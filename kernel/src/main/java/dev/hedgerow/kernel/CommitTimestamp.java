@@ -49,6 +49,16 @@ public record CommitTimestamp(long value) implements Comparable<CommitTimestamp>
         return new CommitTimestamp(value + 1);
     }
 
+    /** The later one of both. */
+    public CommitTimestamp max(CommitTimestamp other) {
+        return isAfter(other) ? this : other;
+    }
+
+    /** The earlier one of both. */
+    public CommitTimestamp min(CommitTimestamp other) {
+        return isAfter(other) ? other : this;
+    }
+
     public boolean isAfter(CommitTimestamp other) {
         return value > other.value;
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.raft;
 
 import dev.hedgerow.consensus.Membership;
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.Environment;
@@ -44,7 +45,11 @@ import org.jspecify.annotations.Nullable;
 public final class RatisLog implements ReplicatedLog {
     private final RaftGroupOptions options;
     private final RaftGroupId groupId;
+    private final int number;
+
+    /** The log of the system group owns it. */
     private final TlsTransport transport;
+
     private final Environment environment;
     private final Map<InstanceId, String> addresses;
     private final ClientId client = ClientId.randomId();
@@ -53,22 +58,43 @@ public final class RatisLog implements ReplicatedLog {
     private final GroupMembers members;
     private volatile @Nullable RaftServer server;
     private volatile @Nullable RatisStateMachine machine;
+    private volatile boolean isStarted;
 
+    /** The log of the system group. */
     public RatisLog(RaftGroupOptions options, Environment environment, LogListener listener) {
+        this(options, environment, listener, null, RaftGroups.SYSTEM);
+    }
+
+    /**
+     * @param system the log whose connections this one uses
+     */
+    RatisLog(
+            RaftGroupOptions options,
+            Environment environment,
+            LogListener listener,
+            @Nullable RatisLog system,
+            int number) {
+        this.number = number;
         this.options = options;
         this.listener = listener;
         this.groupId = RaftGroupId.valueOf(options.group());
         this.members = new GroupMembers(this, environment.clock());
         this.environment = environment;
-        this.addresses = new ConcurrentHashMap<>(options.addresses());
+        this.addresses = system == null ? new ConcurrentHashMap<>() : system.addresses;
+        options.addresses().forEach(addresses::putIfAbsent);
         this.transport =
-                new TlsTransport(
-                        options.self(), options.certificate().tls(), this::address, environment);
+                system == null
+                        ? new TlsTransport(
+                                options.self(),
+                                options.certificate().tls(),
+                                this::address,
+                                environment)
+                        : system.transport;
     }
 
     /** Requests between the nodes, which work as soon as the log is started. */
     public PeerTransport transport() {
-        return transport;
+        return transport.ofGroup(number);
     }
 
     /** The members of the group, once the log is started. */
@@ -140,13 +166,36 @@ public final class RatisLog implements ReplicatedLog {
 
     @Override
     public void start(StateMachine stateMachine) {
-        transport.listen(options.port());
+        if (number == RaftGroups.SYSTEM) {
+            transport.listen(options.port());
+            startServer(stateMachine);
+            transport.keepAlive(this::otherVoters);
+            return;
+        }
+        try {
+            startServer(stateMachine);
+        } catch (RuntimeException e) {
+            // no request waits for this start, so the failure has to end the node
+            listener.failed(
+                    HedgerowException.causedBy(
+                            e,
+                            Failure.INPUT_OUTPUT,
+                            "Group %d could not be started: %s".formatted(number, e.getMessage())));
+            throw e;
+        }
+    }
+
+    boolean isStarted() {
+        return isStarted;
+    }
+
+    private void startServer(StateMachine stateMachine) {
         var machine =
                 new RatisStateMachine(
                         stateMachine, new LogRetention(options.keptBytes()), listener);
         var rpc =
                 new PeerRpcType.Context(
-                        transport,
+                        transport(),
                         options.port(),
                         environment,
                         this::learn,
@@ -170,8 +219,7 @@ public final class RatisLog implements ReplicatedLog {
             this.machine = machine;
             server = built;
             built.start();
-
-            transport.keepAlive(this::otherVoters);
+            isStarted = true;
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
@@ -268,7 +316,9 @@ public final class RatisLog implements ReplicatedLog {
     @Override
     public void close() {
         Optional.ofNullable(machine).ifPresent(RatisStateMachine::expectClose);
-        transport.close();
+        if (number == RaftGroups.SYSTEM) {
+            transport.close();
+        }
         RaftServer started = server;
         if (started != null) {
             try {

@@ -86,16 +86,10 @@ final class TestCluster implements AutoCloseable {
         var options =
                 new RaftGroupOptions(
                         log(number), group, node, addresses, isNew, certificate(node), 0);
-        var log = new RatisLog(options, environment, listener(number));
-        logs.put(node, log);
+        var groups = new RatisGroups(options, environment, listener(number));
+        logs.put(node, groups.system());
         stores.put(
-                node,
-                Stores.open(
-                        own.resolve("store"),
-                        environment,
-                        StoreOptions.DEFAULT,
-                        log,
-                        log.transport()));
+                node, Stores.open(own.resolve("store"), environment, StoreOptions.DEFAULT, groups));
     }
 
     private LogListener listener(int number) {
@@ -132,7 +126,7 @@ final class TestCluster implements AutoCloseable {
         InstanceId node = node(number);
         Path copy = folder.resolve("copy-" + number);
         store(source).backup(copy);
-        Backups.restore(copy, folder.resolve(node.value()).resolve("store"));
+        Backups.restoreReplica(copy, folder.resolve(node.value()).resolve("store"));
         String address = freeAddress();
         addresses.put(node, address);
         open(number, false);

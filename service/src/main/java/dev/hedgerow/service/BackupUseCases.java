@@ -52,6 +52,7 @@ public final class BackupUseCases {
             return decode(folder, earlier.orElseThrow());
         }
         Path target = path(folder);
+        serviceDependencies.store().catchUp();
         if (PrivateFolders.isEmpty(target)) {
             // a backup has all secrets of the store
             var _ = PrivateFolders.make(target);

@@ -2,23 +2,24 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
-import dev.hedgerow.cluster.ClusterStatus;
+import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.cluster.ReplicaStatus;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.tables.TableRanges;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists and changes the members of the node's cluster. */
+/** Lists and changes the members and the ranges of the node's cluster. */
 public final class ClusterUseCases {
     private static final System.Logger LOG = System.getLogger(ClusterUseCases.class.getName());
 
@@ -57,26 +58,106 @@ public final class ClusterUseCases {
         return new Members(cluster().id(), cluster().members());
     }
 
-    /** A replica, whose status is empty if its member does not answer. */
-    public record Replica(ClusterMember member, Optional<ReplicaStatus> status) {}
+    /**
+     * A range of the store.
+     *
+     * @param content what was moved, for example {@code graph shop}; empty in the system group, and
+     *     after its deletion
+     */
+    public record Range(Store.Range stored, Optional<String> content) {}
 
-    /** The range of all keys, with the state of its log before the replicas were asked. */
-    public record Range(String group, long term, long committed, List<Replica> replicas) {}
+    /** The ranges in the order of their keys, and the groups that own them. */
+    public record Ranges(List<Range> ranges, List<GroupStatus> groups) {}
+
+    /** What moves to another group. */
+    public sealed interface Keys {
+        record OfGraph(String nameOrId) implements Keys {}
+
+        record OfTable(String name) implements Keys {}
+
+        /** The items of a table in one segment of a parallel scan. */
+        record OfSegment(String table, int segment, int segments) implements Keys {}
+
+        /** A range, by the text of its first key. */
+        record OfRange(String from) implements Keys {}
+    }
 
     /**
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
-    public Range range(Principal principal) {
-        List<ClusterMember> members = members(principal).members();
-        ClusterStatus log = cluster().status();
-        return new Range(
-                cluster().id(),
-                log.term(),
-                log.committed(),
-                members.stream()
-                        .map(each ->
-                                new Replica(each, cluster().replica(new InstanceId(each.node()))))
-                        .toList());
+    public Ranges ranges(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.READ, "list the ranges of the cluster");
+        List<Store.Range> stored = store().ranges();
+        List<TableRanges> tables =
+                stored.size() == 1
+                        ? List.of()
+                        : store().transact(tx -> TableRanges.list(tx.snapshot()));
+        return new Ranges(
+                stored.stream()
+                        .map(range -> new Range(range, content(principal, range, tables)))
+                        .toList(),
+                cluster().groups());
+    }
+
+    private Store store() {
+        return serviceDependencies.store();
+    }
+
+    private Optional<String> content(
+            Principal principal, Store.Range range, List<TableRanges> tables) {
+        if (range.group() == 0) {
+            return Optional.empty();
+        }
+        Optional<String> table =
+                tables.stream()
+                        .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
+                        .map(each -> "table " + each.name())
+                        .findFirst();
+        return table.or(() ->
+                serviceDependencies
+                        .graphs()
+                        .startingAt(range.keys())
+                        .filter(graph -> graph.tenant().equals(principal.tenant()))
+                        .map(graph -> "graph " + graph.name()));
+    }
+
+    /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
+    public Ranges move(Principal principal, Keys keys, int group) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "move ranges");
+        var _ = cluster();
+        store().move(find(principal, keys), group);
+        LOG.log(Level.INFO, "{0} moved to group {1} by {2}", keys, group, principal.actor());
+        return ranges(principal);
+    }
+
+    private List<KeyRange> find(Principal principal, Keys keys) {
+        return switch (keys) {
+            case Keys.OfGraph(String graph) ->
+                    List.of(
+                            authorizer
+                                    .graph(principal, AccessLevel.ADMINISTER, "move ranges", graph)
+                                    .keys());
+            case Keys.OfTable(String table) -> table(table).all();
+            case Keys.OfSegment(String table, int segment, int segments) ->
+                    List.of(table(table).segment(segment, segments));
+            case Keys.OfRange(String from) -> List.of(range(from));
+        };
+    }
+
+    private TableRanges table(String name) {
+        return store().transact(tx -> TableRanges.of(tx, name));
+    }
+
+    private KeyRange range(String from) {
+        return store().ranges().stream()
+                .map(Store.Range::keys)
+                .filter(keys -> keys.from().toString().equals(from))
+                .findFirst()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "No range begins at %s; 'hedgerow cluster ranges' lists them"
+                                        .formatted(from)));
     }
 
     /** Creates a token with which one node can join the cluster. */
@@ -95,10 +176,10 @@ public final class ClusterUseCases {
         return answer;
     }
 
-    /** Makes another member the leader. */
-    public Members transfer(Principal principal, String node) {
+    /** Makes another member the leader of a group. */
+    public Members transfer(Principal principal, int group, String node) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the leader");
-        return new Members(cluster().id(), cluster().transfer(new InstanceId(node)));
+        return new Members(cluster().id(), cluster().transfer(group, new InstanceId(node)));
     }
 
     /** The checksum of a member's data at a timestamp. */

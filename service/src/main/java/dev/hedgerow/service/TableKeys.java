@@ -145,8 +145,9 @@ public final class TableKeys {
 
             @Override
             public boolean isValid(Reader now) {
-                if (now instanceof Transaction tx) {
-                    // its reader can be older than the revocation
+                if (now instanceof Transaction tx && !tx.isCurrent()) {
+                    // its reader can be older than the revocation; otherwise a write needs only the
+                    // group of its table
                     tx.addReadConflict(row(found.key().id()));
                 }
                 // most requests read nothing for this

@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.simulation.cluster.ClusterFaults;
 import dev.hedgerow.simulation.cluster.ClusterNode;
-import dev.hedgerow.simulation.cluster.ClusterNode.NodeProcess;
+import dev.hedgerow.simulation.cluster.NodeProcess;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.MemoryDisk;
@@ -74,8 +74,7 @@ public final class ClusterMachine {
                         disk,
                         process.environment(),
                         options,
-                        logs.apply(process.environment(), process.log()),
-                        process.transport());
+                        process.groups(log -> logs.apply(process.environment(), log)));
         var ids = cluster.nodes().stream().map(ClusterNode::id).toList();
         work.start(ids.indexOf(process.id()), store, process.environment());
         return store;
@@ -85,6 +84,11 @@ public final class ClusterMachine {
     public List<Store> start() {
         cluster.start();
         return awaitStores();
+    }
+
+    /** The nodes and their network, for a test that chooses its faults. */
+    public SimulatedCluster<Store> cluster() {
+        return cluster;
     }
 
     /** Ends the process of a node. */

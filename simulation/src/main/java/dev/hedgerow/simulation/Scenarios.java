@@ -25,8 +25,10 @@ public final class Scenarios {
                     new QueryScenario(),
                     new UpdateScenario(),
                     new LeaseScenario(),
-                    new ClusterScenario(),
-                    new ConsistencyScenario());
+                    new ClusterScenario(1),
+                    new ClusterScenario(3),
+                    new ConsistencyScenario(1),
+                    new ConsistencyScenario(3));
 
     /** A strong reference, because the JDK drops unused loggers together with their level. */
     private static final Logger LOG = Logger.getLogger("dev.hedgerow");

@@ -213,13 +213,14 @@ final class CheckersDetectFaultsTest {
         assertThat(
                         firstFailure(
                                 new ClusterScenario(
-                                        BrokenStores::withoutValidation, (_, log) -> log)))
+                                        BrokenStores::withoutValidation, (_, log) -> log, 1)))
                 .containsPattern("(accounts hold|order of stamps|on call|seats)");
     }
 
     @Test
     void K8_replicasThatApplyEntriesByTheirClocksAreNoticed() {
-        var scenario = new ClusterScenario(UnaryOperator.identity(), BrokenLogs::withClockInApply);
+        var scenario =
+                new ClusterScenario(UnaryOperator.identity(), BrokenLogs::withClockInApply, 1);
         assertThat(firstFailure(scenario)).containsPattern("(the replicas differ|accounts hold)");
     }
 

@@ -115,4 +115,125 @@ final class MutantsTest {
                 "followerCommitsToARowThatTheLeaderChangesAllTheTime",
                 "each of 50 attempts");
     }
+
+    @Test
+    void K6_unpreparedReadOnlyParticipantIsNoticed() throws Exception {
+        assertFails(
+                new Mutant(
+                        "store.group.TwoPhaseCommit",
+                        "for (int group : participants.others()) {",
+                        "for (int group : participants.others()) { if (participants.writes(group, Proposal.Phase.COMMIT).changes().isEmpty()) { continue; }"),
+                SeveralGroupsTest.class,
+                "K6_participantThatWasOnlyReadKeepsItsRowsUntilTheCommit",
+                "row that was read");
+    }
+
+    @Test
+    void K6_prepareWithoutSharedIntentsIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.commit.KeyLocks", "writes(key) || reads(key)", "writes(key)"),
+                SeveralGroupsTest.class,
+                "K6_participantThatWasOnlyReadKeepsItsRowsUntilTheCommit",
+                "row that was read");
+    }
+
+    @Test
+    void K15_readerThatIgnoresIntentsIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.commit.Intent", "read.isAfter(stamp) &&", "false &&"),
+                SeveralGroupsTest.class,
+                "K15_readersAndFeedsWaitForAnIntentOfACommittedTransaction",
+                "both rows");
+    }
+
+    @Test
+    void K15_recordThatIsDeletedBeforeItsIntentsIsNoticed() throws Exception {
+        assertFails(
+                new Mutant(
+                        "store.group.IntentRecovery",
+                        "replica.readers().now()",
+                        "replica.readers().newest()"),
+                SeveralGroupsTest.class,
+                "K15_anotherNodeFinishesACommitWhoseCoordinatorHasCrashed",
+                "both rows");
+    }
+
+    @Test
+    void K15_commitThatDoesNotReadItsRecordIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.range.Participants", "home.keys.add(record);", ""),
+                SeveralGroupsTest.class,
+                "K15_slowCoordinatorCannotCommitWhatWasAborted",
+                "all rows");
+    }
+
+    @Test
+    void K16_oracleThatForgetsItsBoundIsNoticed() throws Exception {
+        assertFails(
+                new Mutant(
+                        "store.cluster.TimestampOracle",
+                        "shared = bound;",
+                        "shared = bound = CommitTimestamp.ZERO;"),
+                SeveralGroupsTest.class,
+                "K16_nextOracleContinuesAfterAllTimestampsOfTheLastOne",
+                "acknowledged writes");
+    }
+
+    @Test
+    void K19_cursorFromBeforeTheGroupWasConfirmedIsNoticed() throws Exception {
+        assertFails(
+                new Mutant(
+                        "store.version.VersionedReader", "version != cursorVersion &&", "false &&"),
+                SeveralGroupsTest.class,
+                "K19_readerThatDiscoversAGroupWaitsForItsEntries",
+                "acknowledged write");
+    }
+
+    @Test
+    void K5_timestampThatIsClosedWithAnEntryInFlightIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.cluster.Leadership", "!log.awaitApplied(at)", "false"),
+                SeveralGroupsTest.class,
+                "K5_readerWaitsForAnEntryInFlightWithAnEarlierTimestamp",
+                "write before the timestamp");
+    }
+
+    @Test
+    void K10_timestampFromBeforeTheOwnershipIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.range.Participants", "range.generation().isAfter(read)", "false"),
+                SeveralGroupsTest.class,
+                "K10_transactionThatScannedBeforeAMoveRunsAgain",
+                "rows of each attempt");
+    }
+
+    @Test
+    void K10_leaderWithoutACheckOfTheOwnershipIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.commit.LockQueue", "moved.isPresent()", "false"),
+                SeveralGroupsTest.class,
+                "K10_earlierOwnerRefusesAWriteThatWasRoutedBeforeTheMove",
+                "to raise a throwable");
+    }
+
+    @Test
+    void K20_readWithoutTheEarlierOwnerIsNoticed() throws Exception {
+        assertFails(
+                new Mutant(
+                        "store.replica.ReplicaState",
+                        "&& !owner.generation().isAfter(resolved)",
+                        ""),
+                SeveralGroupsTest.class,
+                "K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries",
+                "the counter");
+    }
+
+    @Test
+    void K20_counterWithoutTheEarlierOwnerIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.commit.LockQueue", "!state.hasEarlierOwners()", "false"),
+                SeveralGroupsTest.class,
+                "K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries",
+                "the counter");
+    }
 }

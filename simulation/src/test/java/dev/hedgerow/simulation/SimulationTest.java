@@ -26,6 +26,8 @@ final class SimulationTest {
     /** Faults of a cluster need more seeds, and these simulations are short. */
     private static final int CLUSTER_SEEDS = 500;
 
+    private static final int GROUP_SEEDS = 150;
+
     /** Runs one simulation at a time: concurrent ones would compete for locks of the JDK. */
     private static WorkloadStatistics play(Scenario scenario, int seeds) {
         Long one = Long.getLong("seed");
@@ -157,7 +159,7 @@ final class SimulationTest {
 
     @Test
     void K5_K7_K8_replicatedStoreKeepsEveryPromiseUnderFaultsOfTheCluster() {
-        var workloadStatistics = play(new ClusterScenario(), SEEDS / 3);
+        var workloadStatistics = play(new ClusterScenario(1), SEEDS / 3);
         if (workloadStatistics.plays() >= SEEDS / 3) {
             assertThat(workloadStatistics.crashes())
                     .as("at least one of each node")
@@ -173,7 +175,7 @@ final class SimulationTest {
 
     @Test
     void K4_K5_K6_K7_clientsOfAllNodesSeeOneHistory() {
-        var statistics = play(new ConsistencyScenario(), CLUSTER_SEEDS);
+        var statistics = play(new ConsistencyScenario(1), CLUSTER_SEEDS);
         if (statistics.plays() >= CLUSTER_SEEDS) {
             assertThat(statistics.acknowledged())
                     .as("writes")
@@ -181,6 +183,26 @@ final class SimulationTest {
             assertThat(statistics.recovered()).as("reads").isGreaterThan(15 * statistics.plays());
             assertThat(statistics.replayed()).isGreaterThan(statistics.plays());
             assertThat(statistics.unknown()).isPositive();
+        }
+    }
+
+    @Test
+    void K5_K6_K7_K16_K18_K19_clientsSeeOneHistoryWhileRangesMoveBetweenGroups() {
+        var statistics = play(new ConsistencyScenario(3), GROUP_SEEDS);
+        if (statistics.plays() >= GROUP_SEEDS) {
+            assertThat(statistics.acknowledged())
+                    .as("writes")
+                    .isGreaterThan(10 * statistics.plays());
+            assertThat(statistics.recovered()).as("reads").isGreaterThan(15 * statistics.plays());
+        }
+    }
+
+    @Test
+    void K8_K10_K20_storeKeepsEveryPromiseWhileRangesMoveBetweenGroups() {
+        var statistics = play(new ClusterScenario(3), SEEDS / 3);
+        if (statistics.plays() >= SEEDS / 3) {
+            assertThat(statistics.acknowledged()).isGreaterThan(40 * statistics.plays());
+            assertThat(statistics.collected()).isPositive();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -8,8 +9,11 @@ import dev.hedgerow.store.backup.BackupManifest;
 import dev.hedgerow.store.backup.Sha256;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.replica.StoredGroups;
 import dev.hedgerow.store.replica.StoredPosition;
+import dev.hedgerow.store.storage.Durability;
 import dev.hedgerow.store.storage.ReadOnlyRocksDb;
+import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -19,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.function.Consumer;
 
 /** Verifies and restores backups. {@link Store#backup} creates them. */
 public final class Backups {
@@ -35,7 +40,12 @@ public final class Backups {
         CommitTimestamp commitTimestamp;
         int format;
         try (var copy = new ReadOnlyRocksDb(files)) {
-            commitTimestamp = StoredPosition.newest(copy::read).entry().stamp();
+            commitTimestamp =
+                    StoredGroups.resolved(copy::read)
+                            .orElseGet(() ->
+                                    StoredPosition.newest(copy::read, RaftGroups.SYSTEM)
+                                            .entry()
+                                            .stamp());
             format =
                     copy.read(StorageFormat.FORMAT)
                             .map(found -> ByteBuffer.wrap(found).getInt())
@@ -112,6 +122,30 @@ public final class Backups {
      * @throws HedgerowException ALREADY_EXISTS if the target is not empty, or as {@link #verify}
      */
     public static Backup restore(Path folder, Path target) {
+        return restore(folder, target, Backups::mergeGroups);
+    }
+
+    /**
+     * {@link #restore} for another member of the same cluster: each Raft group continues at its
+     * position in the backup.
+     */
+    public static Backup restoreReplica(Path folder, Path target) {
+        return restore(folder, target, _ -> {});
+    }
+
+    private static void mergeGroups(Path folder) {
+        try (var copy = new ReadOnlyRocksDb(folder)) {
+            if (StoredGroups.resolved(copy::read).isEmpty()) {
+                return;
+            }
+        }
+        try (var storage =
+                new RocksStorage(folder, StoreOptions.Memory.STORAGE_MIN, Durability.OWN_LOG)) {
+            StoredGroups.merge(storage);
+        }
+    }
+
+    private static Backup restore(Path folder, Path target, Consumer<Path> conversion) {
         Backup backup = BackupManifest.read(folder);
         StoreFolder.checkFormat(backup.format(), "The backup in " + folder);
         StoreFolder.makeEmpty(target);
@@ -120,6 +154,7 @@ public final class Backups {
             for (StoredFile file : backup.files()) {
                 copy(files(folder).resolve(file.name()), target.resolve(file.name()), file);
             }
+            conversion.accept(target);
             StoreFolder.endRestore(target);
         } catch (IOException e) {
             throw HedgerowException.ofFile(

@@ -1,6 +1,9 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Store.ChangePage;
+import dev.hedgerow.store.Store.ChangePosition;
+import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -101,6 +104,26 @@ public abstract class ForwardingStore implements Store {
     @Override
     public LastModified lastModified(KeyRange range) {
         return store.lastModified(range);
+    }
+
+    @Override
+    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
+        return store.changes(range, after, limit);
+    }
+
+    @Override
+    public List<Range> ranges() {
+        return store.ranges();
+    }
+
+    @Override
+    public void move(List<KeyRange> keys, int group) {
+        store.move(keys, group);
+    }
+
+    @Override
+    public void catchUp() {
+        store.catchUp();
     }
 
     @Override

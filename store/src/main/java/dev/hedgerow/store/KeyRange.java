@@ -72,6 +72,13 @@ public record KeyRange(Key from, Key to) {
         return from.compareTo(other.to) < 0 && other.from.compareTo(to) < 0;
     }
 
+    /** The keys that are in both ranges. */
+    public KeyRange intersection(KeyRange other) {
+        return new KeyRange(
+                from.compareTo(other.from) < 0 ? other.from : from,
+                to.compareTo(other.to) < 0 ? to : other.to);
+    }
+
     public boolean isEmpty() {
         return from.compareTo(to) >= 0;
     }

@@ -1,12 +1,14 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.consensus.PeerTransport;
-import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store.ChangePage;
+import dev.hedgerow.store.Store.ChangePosition;
+import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.cluster.ClusterCoordinator;
 import dev.hedgerow.store.commit.IdempotencyTokens;
@@ -25,11 +27,14 @@ import dev.hedgerow.store.load.BulkLoadCleaner;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.load.RowSorter;
 import dev.hedgerow.store.log.LocalLog;
+import dev.hedgerow.store.range.RangeCatalog;
+import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
 import dev.hedgerow.store.storage.BulkIngest;
 import dev.hedgerow.store.storage.Storage;
 import dev.hedgerow.store.version.PinnedTimestamps;
+import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,7 +103,8 @@ final class ReplicaStore implements Store {
             Environment environment,
             StoreOptions options) {
         static State of(Storage storage, Environment machine, StoreOptions options) {
-            CommitTimestamp newest = StoredPosition.newest(storage::read).entry().stamp();
+            CommitTimestamp newest =
+                    StoredPosition.newest(storage::read, RaftGroups.SYSTEM).entry().stamp();
             var time = new StoreClock(machine.clock(), newest.instant());
             Environment environment = machine.withTime(time);
             var replica = new Replica(storage, environment.clock(), options.memory().recent());
@@ -111,7 +117,12 @@ final class ReplicaStore implements Store {
         State state = State.of(storage, machine, options);
         var open = new PinnedTimestamps();
         Replica replica = state.replica();
-        var log = new LocalLog(replica);
+        if (!replica.state().hasOneGroup()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "This store is a replica of several Raft groups; start its node as a member, or restore a backup");
+        }
+        var log = new LocalLog(replica, state.environment().clock());
         var oldest = new OldestWork(open::advanceFloor, replica.visible());
         var sequencer = new Sequencer(log, replica, oldest, state.environment());
         sequencer.start();
@@ -121,20 +132,11 @@ final class ReplicaStore implements Store {
 
     /** The store on a node of a cluster. */
     static ReplicaStore member(
-            Storage storage,
-            Environment machine,
-            StoreOptions options,
-            ReplicatedLog log,
-            PeerTransport transport) {
+            Storage storage, Environment machine, StoreOptions options, RaftGroups groups) {
         State state = State.of(storage, machine, options);
         var coordinator =
                 new ClusterCoordinator(
-                        storage,
-                        state.replica(),
-                        log,
-                        transport,
-                        state.time(),
-                        state.environment());
+                        storage, state.replica(), groups, state.time(), state.environment());
         return new ReplicaStore(state, coordinator, new PinnedTimestamps());
     }
 
@@ -222,17 +224,20 @@ final class ReplicaStore implements Store {
 
     @Override
     public Snapshot snapshot(CommitTimestamp at) {
-        if (at.isAfter(replica.visible())) {
+        if (at.isAfter(replica.state().group(RaftGroups.SYSTEM).closed())) {
             // another node may have committed it
             coordinator.read(environment.clock().deadline(READ_MAX)).close();
         }
-        if (at.isAfter(replica.visible())) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "%s is in the future; the newest commit is %s"
-                            .formatted(at, replica.visible()));
+        if (at.isAfter(lastCommitted())) {
+            throw inFuture(at);
         }
         return new OpenSnapshot(replica.readers().at(at));
+    }
+
+    private HedgerowException inFuture(CommitTimestamp at) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "%s is in the future; the newest commit is %s".formatted(at, lastCommitted()));
     }
 
     @Override
@@ -242,7 +247,7 @@ final class ReplicaStore implements Store {
 
     @Override
     public CommitTimestamp lastCommitted() {
-        return replica.visible();
+        return replica.state().newest();
     }
 
     @Override
@@ -262,7 +267,47 @@ final class ReplicaStore implements Store {
 
     @Override
     public LastModified lastModified(KeyRange range) {
-        return replica.watches().lastChange(range);
+        return replica.lastModified(range);
+    }
+
+    @Override
+    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
+        try (var now = coordinator.read(environment.clock().deadline(READ_MAX))) {
+            if (after.stamp().isAfter(now.stamp())) {
+                throw inFuture(after.stamp());
+            }
+            ChangePage page = now.changes(range, after, limit);
+            // checked last, because the horizon can move during the scan
+            CommitTimestamp oldest =
+                    after.key().isPresent() ? oldestReadable().next() : oldestReadable();
+            if (oldest.isAfter(after.stamp())) {
+                throw ProtectedTimestamps.expired(after.stamp());
+            }
+            return page;
+        }
+    }
+
+    @Override
+    public List<Range> ranges() {
+        try (var now = snapshot()) {
+            return RangeCatalog.read(now).all();
+        }
+    }
+
+    @Override
+    public void move(List<KeyRange> keys, int group) {
+        if (!(coordinator instanceof ClusterCoordinator cluster)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE, "This node runs alone, so its store has no Raft groups");
+        }
+        new RangeMove(keys, group).run(this, cluster.configuration());
+    }
+
+    @Override
+    public void catchUp() {
+        if (coordinator instanceof ClusterCoordinator cluster) {
+            cluster.catchUp(environment.clock().deadline(READ_MAX));
+        }
     }
 
     @Override
@@ -273,6 +318,7 @@ final class ReplicaStore implements Store {
     @Override
     public Backup backup(Path folder) {
         StoreFolder.makeEmpty(folder);
+        replica.storeVisible();
         storage.checkpoint(Backups.files(folder));
         return Backups.describe(folder);
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,8 @@ public interface Store extends AutoCloseable {
 
     /**
      * Copies the store at one timestamp while it runs. On the same disk it uses links, which need
-     * no space. {@link Backups} verifies and restores such copies.
+     * no space. {@link Backups} verifies and restores such copies. A member of a cluster copies
+     * what it has applied, so it needs no leader; see {@link #catchUp}.
      *
      * @param folder empty or new
      * @throws HedgerowException ALREADY_EXISTS if the folder is not empty, DISK_FULL or
@@ -142,6 +144,36 @@ public interface Store extends AutoCloseable {
     /** Records from now on when the range was last changed, until the store is closed. */
     LastModified lastModified(KeyRange range);
 
+    /**
+     * The changes of a range after a position, by commit timestamp and then by key. The pages
+     * together have every commit that was acknowledged before the call, whichever groups it has
+     * used (K15). Each call scans the range.
+     *
+     * @param limit 1 to {@link ChangePage#CHANGES_MAX}; a page can end inside a commit
+     * @throws HedgerowException HISTORY_GONE if the position is before {@link #oldestReadable}
+     */
+    ChangePage changes(KeyRange range, ChangePosition after, int limit);
+
+    /** The ranges of the layers' keys with their Raft groups, in the order of their keys. */
+    List<Range> ranges();
+
+    /**
+     * Gives keys to a Raft group, atomically, while reads and writes continue. Ranges are split and
+     * merged as necessary. A repeated call changes nothing.
+     *
+     * @param group an existing group, or the next number, which creates one
+     * @throws HedgerowException WRONG_STATE if this node runs alone, INVALID_REQUEST,
+     *     LIMIT_EXCEEDED, or as {@link #transact}
+     */
+    void move(List<KeyRange> keys, int group);
+
+    /**
+     * Waits until this node has every commit of every group that was acknowledged before the call.
+     *
+     * @throws HedgerowException NOT_READY if a group has no leader, or this node does not follow it
+     */
+    void catchUp();
+
     /** What this node does as the leader of a cluster, for metrics. */
     default Leadership leadership() {
         return Leadership.NONE;
@@ -162,7 +194,38 @@ public interface Store extends AutoCloseable {
         public static final Leadership NONE = new Leadership(false, false, 0);
     }
 
-    /** Reads at one timestamp for any duration. Not thread-safe. */
+    /**
+     * An interval of keys with the Raft group that decides about its writes.
+     *
+     * @param generation the commit that gave it to this group; zero if it has never moved
+     */
+    record Range(KeyRange keys, int group, CommitTimestamp generation) {}
+
+    /** A position in a change feed: after one key of a commit, or after the whole commit. */
+    record ChangePosition(CommitTimestamp stamp, Optional<Key> key) {
+        /** After everything that a snapshot at this timestamp sees. */
+        public static ChangePosition after(CommitTimestamp stamp) {
+            return new ChangePosition(stamp, Optional.empty());
+        }
+    }
+
+    /** A new value of a key, or its deletion if the value is empty. */
+    record RowChange(CommitTimestamp stamp, Key key, Optional<byte[]> value) {}
+
+    /**
+     * A page of a change feed.
+     *
+     * @param next where the next page begins. Without a key, this page is the last one for now, and
+     *     no commit up to this timestamp can still appear.
+     */
+    record ChangePage(List<RowChange> changes, ChangePosition next) {
+        public static final int CHANGES_MAX = 10_000;
+    }
+
+    /**
+     * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of
+     * another group can wait for its leader, and fail with NOT_READY.
+     */
     interface Snapshot extends Reader, AutoCloseable {
         @Override
         void close();

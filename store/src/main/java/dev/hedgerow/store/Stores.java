@@ -1,7 +1,6 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.consensus.PeerTransport;
-import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.storage.Durability;
@@ -51,19 +50,15 @@ public final class Stores {
     /**
      * Opens the store on a node of a cluster. It answers when the cluster has a leader.
      *
-     * @param log of the cluster, which is not started
+     * @param groups of the cluster, whose logs are not started
      */
     public static Store open(
-            Path folder,
-            Environment environment,
-            StoreOptions options,
-            ReplicatedLog log,
-            PeerTransport transport) {
+            Path folder, Environment environment, StoreOptions options, RaftGroups groups) {
         StoreFolder.check(folder);
         var storage =
                 new RocksStorage(folder, options.memory().storage(), Durability.REPLICATED_LOG);
         try {
-            Store store = ReplicaStore.member(storage, environment, options, log, transport);
+            Store store = ReplicaStore.member(storage, environment, options, groups);
             StoreFolder.mark(folder);
             return store;
         } catch (RuntimeException | Error e) {
@@ -74,12 +69,8 @@ public final class Stores {
 
     /** Opens the store on a node of a simulated cluster. */
     public static Store open(
-            MemoryDisk disk,
-            Environment environment,
-            StoreOptions options,
-            ReplicatedLog log,
-            PeerTransport transport) {
-        return ReplicaStore.member(disk.attachWithoutLog(), environment, options, log, transport);
+            MemoryDisk disk, Environment environment, StoreOptions options, RaftGroups groups) {
+        return ReplicaStore.member(disk.attachWithoutLog(), environment, options, groups);
     }
 
     /** Opens the embedded store on a simulated disk. */

@@ -98,6 +98,15 @@ public interface Transaction extends Reader {
 
     Deadline deadline();
 
+    /**
+     * Whether this attempt is known to see everything that was acknowledged before it began. The
+     * first attempt {@linkplain TransactionOptions#withCheckedReads with checked reads} can be
+     * older.
+     */
+    default boolean isCurrent() {
+        return false;
+    }
+
     /** The value of a counter entry. */
     static long counter(Entry entry) {
         return ByteBuffer.wrap(entry.value()).getLong();

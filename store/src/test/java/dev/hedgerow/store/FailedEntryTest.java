@@ -114,7 +114,7 @@ final class FailedEntryTest {
     void waitingTransactionGetsAVerdictWhenTheSequencerFails() {
         var unreadable = new AtomicBoolean();
         var replica = new Replica(unreadable(disk.attach(), unreadable), environment.clock(), 0);
-        var log = new LocalLog(replica);
+        var log = new LocalLog(replica, environment.clock());
         var sequencer =
                 new Sequencer(
                         log,

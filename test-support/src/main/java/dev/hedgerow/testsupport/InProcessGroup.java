@@ -6,6 +6,8 @@ import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +123,11 @@ final class InProcessGroup {
         @Override
         public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
             Member target = node.equals(leader.id) ? leader : follower;
-            return Objects.requireNonNull(target.handlers.get(service)).answer(id, request);
+            Handler handler = target.handlers.get(service);
+            if (handler == null) {
+                throw HedgerowException.of(Failure.UNAVAILABLE, node + " has not opened the group");
+            }
+            return handler.answer(id, request);
         }
 
         @Override

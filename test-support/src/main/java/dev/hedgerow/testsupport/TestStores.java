@@ -2,23 +2,31 @@ package dev.hedgerow.testsupport;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.ForwardingStore;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import dev.hedgerow.store.Subspace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 
 /**
  * Opens the store for a test of a layer. With {@code -Dstore=replicated} it is that of a follower:
- * each read asks the leader for a timestamp, and each commit arrives through the log.
+ * each read asks the leader for a timestamp, and each commit arrives through the log. With {@code
+ * -Dgroups=N} in addition, the subspaces of the layers belong to N Raft groups in turn.
  */
 public final class TestStores {
-    /** The log that belongs to each disk, so that a test can open its store again. */
-    private static final Map<MemoryDisk, List<byte[]>> LOGS =
+    private static final int GROUPS = Integer.getInteger("groups", 1);
+    private static final int FIRST_SUBSPACE = 16;
+    private static final int LAST_SUBSPACE = 25;
+
+    /** The logs that belong to each disk, so that a test can open its store again. */
+    private static final Map<MemoryDisk, List<List<byte[]>>> LOGS =
             Collections.synchronizedMap(new WeakHashMap<>());
 
     private TestStores() {}
@@ -35,28 +43,35 @@ public final class TestStores {
 
     /** Starts a leader, and a follower on this disk. Closing the follower closes both. */
     private static Store openFollower(MemoryDisk disk, Environment environment) {
-        var group =
-                new InProcessGroup(LOGS.computeIfAbsent(disk, _ -> new ArrayList<>()), environment);
+        var cluster =
+                new InProcessCluster(
+                        LOGS.computeIfAbsent(
+                                disk,
+                                _ ->
+                                        Stream.<List<byte[]>>generate(ArrayList::new)
+                                                .limit(GROUPS)
+                                                .toList()),
+                        environment);
         Store leader =
                 Stores.open(
                         new MemoryDisk(environment.clock()),
                         environment,
                         StoreOptions.DEFAULT,
-                        group.leader(),
-                        group.leader());
-        Store follower =
-                Stores.open(
-                        disk,
-                        environment,
-                        StoreOptions.DEFAULT,
-                        group.follower(),
-                        group.follower());
+                        cluster.leader());
+        Store follower = Stores.open(disk, environment, StoreOptions.DEFAULT, cluster.follower());
+        for (int group = 1; group < GROUPS; group++) {
+            var subspaces = new ArrayList<KeyRange>();
+            for (int number = FIRST_SUBSPACE + group; number <= LAST_SUBSPACE; number += GROUPS) {
+                subspaces.add(KeyRange.all(new Subspace(number, "layer")));
+            }
+            leader.move(subspaces, group);
+        }
         return new ForwardingStore(follower) {
             // only the leader moves the horizon
             @Override
             public long collect() {
                 leader.collect();
-                snapshot().close();
+                catchUp();
                 return super.collect();
             }
 

@@ -15,6 +15,12 @@ public enum Fault {
     KILL_TWO(false),
     /** Another node becomes the leader as planned. */
     TRANSFER(false),
+
+    /**
+     * The graphs and parts of the tables move between three Raft groups. Without it, the cluster
+     * has one group.
+     */
+    MOVE(false),
     /** A node is removed and goes on for some time, and a new one joins. */
     REPLACE(false),
     /** SIGKILL of a node, then a start with monotonic clocks that show another time. */

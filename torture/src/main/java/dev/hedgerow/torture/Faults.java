@@ -1,5 +1,6 @@
 package dev.hedgerow.torture;
 
+import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -23,6 +24,8 @@ final class Faults {
     static final int SMALL = PackagedCluster.size() - 1;
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int GROUPS = 3;
+    private static final int SEGMENTS = 4;
     private static final Duration FULL = Duration.ofSeconds(6);
 
     private final PackagedCluster cluster;
@@ -69,7 +72,8 @@ final class Faults {
                             case KILL, SHIFT_CLOCKS -> kill(node, fault == Fault.SHIFT_CLOCKS);
                             case JUMP_CLOCK -> jumpClock(node);
                             case KILL_TWO -> killTwo(node);
-                            case TRANSFER -> transfer(other);
+                            case TRANSFER -> transfer(other) + transferGroups();
+                            case MOVE -> move(other);
                             case REPLACE -> replace(node);
                             case FILL_DISK -> fillDisk();
                             case ISOLATE, ISOLATE_ALL, LOSE_SENT, LOSE_RECEIVED, BRIDGE ->
@@ -199,6 +203,36 @@ final class Faults {
             // the leader may have changed meanwhile
             return ", not to node %d: %s".formatted(to, e.getMessage());
         }
+    }
+
+    private String transferGroups() {
+        var members = cluster.client(0, PATIENCE).cluster();
+        try {
+            for (int group = members.ranges().groups().size() - 1; group > 0; group--) {
+                var _ = members.transfer(cluster.id(random.nextInt(PackagedCluster.size())), group);
+            }
+            return "";
+        } catch (ClientException e) {
+            return "; another group keeps its leader: " + e.getMessage();
+        }
+    }
+
+    /** Each table gets segments in all groups, so that its transactions use several. */
+    private String move(int asked) {
+        var members = cluster.client(asked, PATIENCE).cluster();
+        int first = random.nextInt(SEGMENTS);
+        for (int i = 0; i < SEGMENTS; i++) {
+            Optional<String> segment = Optional.of((first + i) % SEGMENTS + "/" + SEGMENTS);
+            for (String table : List.of(ListWorkload.TABLE, TableRegisters.TABLE)) {
+                var _ = members.move(Cluster.Move.ofTable(table, segment, i % GROUPS));
+            }
+        }
+        for (String graph :
+                List.of(TransferWorkload.GRAPH, GraphRegisters.GRAPH, SetWorkload.GRAPH)) {
+            var _ = members.move(Cluster.Move.ofGraph(graph, random.nextInt(GROUPS)));
+        }
+        return ", log entries of the groups: "
+                + members.ranges().groups().stream().map(Cluster.Group::committed).toList();
     }
 
     private String replace(int node) {

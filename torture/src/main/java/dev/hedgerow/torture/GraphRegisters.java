@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Registers that are nodes of a graph. Half of the reads and all conditional writes use Cypher. */
 final class GraphRegisters implements Registers {
-    private static final String GRAPH = "registers";
+    static final String GRAPH = "registers";
     private static final String TYPE = "Register";
     private static final String SCHEMA = "node Register {\n    id: I64 @key\n    value: I64\n}";
     private static final Query READ = Query.of("MATCH (r:Register {id: $id}) RETURN r.value");

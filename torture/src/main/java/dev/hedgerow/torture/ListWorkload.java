@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
  * short.
  */
 final class ListWorkload implements Workload {
-    private static final String TABLE = "lists";
+    static final String TABLE = "lists";
     private static final String VALUES = "entries";
     private static final int LISTS = 4;
     private static final int VALUES_IN_GROUP = 100;

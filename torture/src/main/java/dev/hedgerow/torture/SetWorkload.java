@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After some values, the clients continue with the next set, so that sets stay small.
  */
 final class SetWorkload implements Workload {
-    private static final String GRAPH = "sets";
+    static final String GRAPH = "sets";
     private static final int VALUES_IN_SET = 100;
     private static final String ADD =
             "OPTIONAL MATCH (m:Member {bag: $set}) WITH count(m) AS seen CREATE (:Member {id: $value, bag: $set, seen: seen})";

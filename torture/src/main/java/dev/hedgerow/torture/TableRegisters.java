@@ -10,7 +10,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Registers that are items of a table, through the DynamoDB API with consistent reads. */
 final class TableRegisters implements Registers {
-    private static final String TABLE = "registers";
+    static final String TABLE = "registers";
     private static final String VALUE = "amount";
     private static final int LARGE_BYTES = 300_000;
 

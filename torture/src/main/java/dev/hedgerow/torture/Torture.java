@@ -182,7 +182,8 @@ public final class Torture {
 
     /**
      * Gives each fault once in random order, and then again. The first one is a stopped leader: a
-     * short run has only a few faults, and this one finds most.
+     * short run has only a few faults, and this one finds most. A move follows, so that the other
+     * faults meet several groups.
      */
     private static final class Deck {
         private final Set<Fault> faults;
@@ -194,6 +195,9 @@ public final class Torture {
             random = new Random(seed);
             if (faults.contains(Fault.STOP_LEADER)) {
                 left.add(Fault.STOP_LEADER);
+            }
+            if (faults.contains(Fault.MOVE)) {
+                left.add(Fault.MOVE);
             }
         }
 

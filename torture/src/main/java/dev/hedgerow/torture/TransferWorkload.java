@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * every read contains all transfers that were acknowledged before it.
  */
 final class TransferWorkload implements Workload {
-    private static final String GRAPH = "accounts";
+    static final String GRAPH = "accounts";
     private static final String SCHEMA =
             """
             node Account { id: I64 @key  balance: I64 }

@@ -83,13 +83,13 @@ public final class ClusterBench implements Benchmark {
     private static void idle(PackagedCluster cluster, Report report) throws IOException {
         report.doing("an idle cluster");
         var members = cluster.client(0, PATIENCE).cluster();
-        long entries = members.ranges().getFirst().committed();
+        long entries = members.ranges().groups().getFirst().committed();
         ENVIRONMENT.clock().sleep(SETTLING);
         List<PackagedNode> nodes = cluster.nodes();
         long before = processorNanos(nodes);
         ENVIRONMENT.clock().sleep(IDLE);
         double share = 100.0 * (processorNanos(nodes) - before) / IDLE.toNanos() / nodes.size();
-        entries = members.ranges().getFirst().committed() - entries;
+        entries = members.ranges().groups().getFirst().committed() - entries;
         long most = 0;
         for (PackagedNode node : nodes) {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.RaftGroupOptions;
+import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
@@ -46,10 +47,10 @@ sealed interface WriteTarget extends AutoCloseable {
 
         static OfStore member(Path folder, RaftGroupOptions group) {
             var environment = Environment.system();
-            var log = new RatisLog(group, environment, LogListener.NONE);
+            var groups = new RatisGroups(group, environment, LogListener.NONE);
             return new OfStore(
-                    Stores.open(folder, environment, StoreOptions.DEFAULT, log, log.transport()),
-                    () -> log.membership().leader().equals(Optional.of(group.self())));
+                    Stores.open(folder, environment, StoreOptions.DEFAULT, groups),
+                    () -> groups.system().membership().leader().equals(Optional.of(group.self())));
         }
 
         @Override

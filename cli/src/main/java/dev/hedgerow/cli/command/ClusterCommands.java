@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code cluster status|nodes|token|transfer|remove}. */
+/** The commands {@code cluster status|nodes|token|verify|ranges|move|transfer|remove}. */
 @Command(
         name = "cluster",
         description = {
@@ -131,10 +132,90 @@ public final class ClusterCommands {
                         : "The members do not have the same data. Remove the one that differs, and let a new node join.");
     }
 
-    @Command(name = "transfer", description = "Make another member the leader")
-    int transfer(@Parameters(paramLabel = "NODE", description = "Its id or address") String node) {
+    @Command(name = "ranges", description = "List the Raft groups, and the keys that each one owns")
+    int ranges() {
+        return session.answer(session.node().cluster().ranges(), this::printRanges);
+    }
+
+    @Command(
+            name = "move",
+            description = {
+                "Split a graph or a table from its range, and give it to a Raft group",
+                "Reads and writes continue. Group 0 owns everything at first."
+            })
+    int move(
+            @Option(
+                            names = "--group",
+                            required = true,
+                            paramLabel = "N",
+                            description = "An existing group, or the next number for a new one")
+                    int group,
+            @Option(names = "--graph", paramLabel = "GRAPH", description = "Move this graph")
+                    Optional<String> graph,
+            @Option(names = "--table", paramLabel = "TABLE", description = "Move this table")
+                    Optional<String> table,
+            @Option(
+                            names = "--segment",
+                            paramLabel = "I/N",
+                            description = "Only a part of the table's items: 0/2 is the first half")
+                    Optional<String> segment,
+            @Option(
+                            names = "--range",
+                            paramLabel = "KEY",
+                            description = "Move the range with this first key")
+                    Optional<String> range) {
         return session.answer(
-                session.node().cluster().transfer(id(node)),
+                session.node()
+                        .cluster()
+                        .move(new Cluster.Move(group, graph, table, segment, range)),
+                this::printRanges);
+    }
+
+    private void printRanges(Cluster.Ranges all) {
+        Table groups = Table.of("GROUP", "LEADER", "REPLICAS", "TERM", "ENTRIES");
+        for (Cluster.Group group : all.groups()) {
+            groups.row(
+                    Integer.toString(group.group()),
+                    group.replicas().stream()
+                            .filter(replica -> replica.role().equals("leader"))
+                            .map(Cluster.Replica::address)
+                            .findFirst()
+                            .orElse(""),
+                    "%d of %d answer"
+                            .formatted(
+                                    group.replicas().stream()
+                                            .filter(replica -> replica.behind().isPresent())
+                                            .count(),
+                                    group.replicas().size()),
+                    Long.toString(group.term()),
+                    "%,d".formatted(group.committed()));
+        }
+        session.table(groups, "");
+        session.print("");
+        Table ranges = Table.of("GROUP", "CONTENT", "FIRST KEY");
+        all.ranges().stream()
+                .filter(range -> range.group() != 0)
+                .forEach(range ->
+                        ranges.row(
+                                Integer.toString(range.group()),
+                                range.content().orElse(""),
+                                range.from()));
+        session.table(
+                ranges,
+                "Group 0 owns all keys. 'hedgerow cluster move' gives some to another group.");
+    }
+
+    @Command(name = "transfer", description = "Make another member the leader")
+    int transfer(
+            @Parameters(paramLabel = "NODE", description = "Its id or address") String node,
+            @Option(
+                            names = "--group",
+                            paramLabel = "N",
+                            defaultValue = "0",
+                            description = "Of this Raft group; 0 by default")
+                    int group) {
+        return session.answer(
+                session.node().cluster().transfer(id(node), group),
                 shown -> session.table(table(shown), ""));
     }
 

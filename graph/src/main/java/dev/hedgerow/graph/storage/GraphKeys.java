@@ -11,6 +11,7 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
+import java.util.Optional;
 
 /** Builds the store keys of the catalog and of a graph. The package page lists them. */
 public final class GraphKeys {
@@ -81,6 +82,16 @@ public final class GraphKeys {
     /** All keys of the graph except its catalog entry. */
     public static KeyRange all(GraphId graph) {
         return KeyRange.prefix(GRAPH, Tuple.of(graph.value()));
+    }
+
+    /** The graph whose keys begin with this one. */
+    public static Optional<GraphId> startingAt(Key first) {
+        return first.subspace() == GRAPH.number()
+                        && first.tuple().size() == 1
+                        && first.tuple().get(0) instanceof String id
+                        && GraphId.matches(id)
+                ? Optional.of(new GraphId(id))
+                : Optional.empty();
     }
 
     static Key schema(GraphId graph, int version) {

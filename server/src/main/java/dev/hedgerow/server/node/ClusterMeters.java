@@ -26,7 +26,9 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
         gauge(
                 "apply.lag",
                 "Committed log entries that this node has not applied",
-                status -> Math.max(0, status.committed() - status.applied()));
+                ClusterStatus::lag);
+        gauge("groups", "Raft groups", ClusterStatus::groups);
+        gauge("groups.led", "Raft groups that this node leads", ClusterStatus::groupsLed);
         gauge("voters", "Voting members", ClusterStatus::voters);
         gauge("learners", "Members with a copy, which do not vote", ClusterStatus::learners);
         gauge(

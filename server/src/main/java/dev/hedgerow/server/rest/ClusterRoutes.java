@@ -2,22 +2,29 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
+import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.cluster.ReplicaStatus;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.ClusterUseCases;
+import dev.hedgerow.service.ClusterUseCases.Keys;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** REST routes for the members and the ranges of the cluster. */
 final class ClusterRoutes {
     private static final int CRC_DIGITS = 8;
+    private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
 
     private final RestContext restContext;
 
@@ -29,6 +36,7 @@ final class ClusterRoutes {
         return List.of(
                 Route.get("/v1/cluster", this::members),
                 Route.get("/v1/ranges", this::ranges),
+                Route.post("/v1/ranges/move", this::move),
                 Route.post("/v1/cluster/tokens", this::createToken),
                 Route.post("/v1/cluster/join", this::join),
                 Route.post("/v1/cluster/leader", this::transfer),
@@ -37,7 +45,7 @@ final class ClusterRoutes {
     }
 
     /** The body of a request to change the leader. */
-    record ChangeLeader(String node) {}
+    record ChangeLeader(String node, Optional<Integer> group) {}
 
     private ClusterUseCases cluster() {
         return restContext.useCases().cluster();
@@ -48,27 +56,65 @@ final class ClusterRoutes {
     }
 
     private Reply ranges(Call call) {
-        var range = cluster().range(restContext.caller(call.allowQueryParameters()));
-        List<Cluster.Replica> replicas =
-                range.replicas().stream().map(each -> replica(each, range.committed())).toList();
-        return Reply.ok(
-                new Cluster.Ranges(
-                        List.of(
-                                new Cluster.Range(
-                                        range.group(),
-                                        range.term(),
-                                        range.committed(),
-                                        replicas))));
+        return shown(cluster().ranges(restContext.caller(call.allowQueryParameters())));
     }
 
-    private static Cluster.Replica replica(ClusterUseCases.Replica replica, long committed) {
+    private Reply move(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "move ranges");
+        Cluster.Move body = call.body(Cluster.Move.class);
+        var named = new ArrayList<Keys>();
+        body.graph().map(Keys.OfGraph::new).ifPresent(named::add);
+        body.table().map(table -> ofTable(table, body.segment())).ifPresent(named::add);
+        body.range().map(Keys.OfRange::new).ifPresent(named::add);
+        if (named.size() != 1 || (body.segment().isPresent() && body.table().isEmpty())) {
+            throw Call.invalid("Name one graph, one table or one range; only a table has segments");
+        }
+        return shown(cluster().move(principal, named.getFirst(), body.group()));
+    }
+
+    private static Keys ofTable(String table, Optional<String> segment) {
+        if (segment.isEmpty()) {
+            return new Keys.OfTable(table);
+        }
+        Matcher numbers = SEGMENT.matcher(segment.get());
+        if (!numbers.matches()) {
+            throw Call.invalid(
+                    "'%s' is not a segment: 0/2 is the first of two".formatted(segment.get()));
+        }
+        return new Keys.OfSegment(
+                table, Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
+    }
+
+    private static Cluster.Range range(ClusterUseCases.Range range) {
+        var stored = range.stored();
+        return new Cluster.Range(
+                stored.keys().from().toString(),
+                stored.keys().to().toString(),
+                stored.group(),
+                Optional.of(stored.generation())
+                        .filter(moved -> moved.isAfter(CommitTimestamp.ZERO))
+                        .map(CommitTimestamp::toString),
+                range.content());
+    }
+
+    private static Cluster.Group group(GroupStatus group) {
+        return new Cluster.Group(
+                group.group(),
+                group.term(),
+                group.committed(),
+                group.replicas().stream().map(each -> replica(each, group.committed())).toList());
+    }
+
+    private static Cluster.Replica replica(GroupStatus.Replica replica, long committed) {
         Cluster.Member member = member(replica.member());
         return new Cluster.Replica(
                 member.node(),
                 member.address(),
                 member.role(),
-                replica.status().map(status -> Math.max(0, committed - status.applied())),
-                replica.status().map(ReplicaStatus::bytes));
+                replica.applied().map(applied -> Math.max(0, committed - applied)),
+                replica.bytes());
     }
 
     private Reply createToken(Call call) {
@@ -88,7 +134,8 @@ final class ClusterRoutes {
         Principal principal =
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.ADMINISTER, "change the leader");
-        return shown(cluster().transfer(principal, call.body(ChangeLeader.class).node()));
+        ChangeLeader body = call.body(ChangeLeader.class);
+        return shown(cluster().transfer(principal, body.group().orElse(0), body.node()));
     }
 
     private Reply remove(Call call) {
@@ -110,6 +157,13 @@ final class ClusterRoutes {
                         found.at().toString(),
                         found.checksum().rows(),
                         HexFormat.of().toHexDigits(found.checksum().crc(), CRC_DIGITS)));
+    }
+
+    private static Reply shown(ClusterUseCases.Ranges all) {
+        return Reply.ok(
+                new Cluster.Ranges(
+                        all.ranges().stream().map(ClusterRoutes::range).toList(),
+                        all.groups().stream().map(ClusterRoutes::group).toList()));
     }
 
     private static Reply shown(ClusterUseCases.Members members) {

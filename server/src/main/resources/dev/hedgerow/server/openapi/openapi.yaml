@@ -874,7 +874,18 @@ paths:
     get:
       tags: [cluster]
       operationId: listRanges
-      description: The ranges of the store with their replicas. A cluster has one range, with all keys.
+      description: The ranges of the store and the Raft groups that own them
+      responses:
+        "200": {description: The ranges, content: {application/json: {schema: {$ref: "#/components/schemas/Ranges"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/ranges/move:
+    post:
+      tags: [cluster]
+      operationId: moveRange
+      description: |
+        Splits a graph or a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
+        request changes nothing. This needs the right to administer all graphs.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveRange"}}}}
       responses:
         "200": {description: The ranges, content: {application/json: {schema: {$ref: "#/components/schemas/Ranges"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2175,15 +2186,26 @@ components:
               silentMillis: {type: integer, description: "The time since its last answer to the leader"}
     Ranges:
       type: object
-      required: [ranges]
+      required: [ranges, groups]
       properties:
         ranges:
           type: array
           items:
             type: object
+            required: [from, to, group]
+            properties:
+              from: {type: string, description: The first key}
+              to: {type: string, description: The first key after the range}
+              group: {type: integer, description: The Raft group that owns the range}
+              generation: {type: string, description: The commit that gave it to this group}
+              content: {type: string, description: "What was moved, for example `graph shop`"}
+        groups:
+          type: array
+          items:
+            type: object
             required: [group, term, committed, replicas]
             properties:
-              group: {type: string, description: The Raft group that owns the range}
+              group: {type: integer}
               term: {type: integer, description: Grows with every election}
               committed: {type: integer, description: The index of the newest committed log entry}
               replicas:
@@ -2197,7 +2219,7 @@ components:
                     address: {type: string}
                     role: {enum: [leader, voter, learner]}
                     behind: {type: integer, description: The committed log entries that it has not applied}
-                    bytes: {type: integer, description: Its approximate size on disk}
+                    bytes: {type: integer, description: The approximate size of the member's storage for all groups}
     JoinToken:
       type: object
       required: [token, expiresAt]
@@ -2222,7 +2244,17 @@ components:
     ChangeLeader:
       type: object
       required: [node]
-      properties: {node: {type: string}}
+      properties: {node: {type: string}, group: {type: integer, minimum: 0, default: 0}}
+    MoveRange:
+      type: object
+      description: Has one of `graph`, `table` and `range`
+      required: [group]
+      properties:
+        group: {type: integer, minimum: 0, maximum: 7, description: "An existing group, or the next number for a new one"}
+        graph: {type: string}
+        table: {type: string}
+        segment: {type: string, description: "Only these items of the table, as in a parallel scan: `0/2` is the first half"}
+        range: {type: string, description: The first key of a range}
     Volume:
       type: object
       required: [id, state]

@@ -421,7 +421,14 @@ class OpenapiLiveTest {
             recorded(
                     "checksumMember",
                     server.get("/v1/cluster/members/%s/checksum".formatted(node)));
-            recorded("listRanges", server.get("/v1/ranges"));
+            String first =
+                    recorded("listRanges", server.get("/v1/ranges"))
+                            .json()
+                            .at("/ranges/0/from")
+                            .asString();
+            recorded(
+                    "moveRange",
+                    server.post("/v1/ranges/move", Map.of("range", first, "group", 1)));
             recorded("createJoinToken", server.post("/v1/cluster/tokens", ""));
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";

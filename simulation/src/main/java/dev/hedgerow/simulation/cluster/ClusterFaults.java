@@ -27,6 +27,9 @@ public final class ClusterFaults {
     private final Clock clock;
     private final RandomGenerator random;
 
+    /** The group whose leader the present fault hits. */
+    private int group;
+
     public ClusterFaults(SimulatedWorld world, SimulatedCluster<?> cluster) {
         this.cluster = cluster;
         clock = world.outside().clock();
@@ -38,6 +41,7 @@ public final class ClusterFaults {
         long end = clock.nanos() + time.toNanos();
         cluster.unreliable(true);
         while (clock.nanos() < end) {
+            group = random.nextInt(cluster.groups());
             inject(cluster);
             sleep(LONGEST_FAULT);
             cluster.resume();
@@ -58,19 +62,19 @@ public final class ClusterFaults {
     private <P> void inject(SimulatedCluster<P> cluster) {
         var nodes = cluster.nodes();
         var any = nodes.get(random.nextInt(nodes.size()));
-        var victim = random.nextInt(4) == 0 ? any : cluster.leader().orElse(any);
+        var victim = random.nextInt(4) == 0 ? any : cluster.leader(group).orElse(any);
         var others = new ArrayList<>(nodes);
         others.remove(victim);
-        var voters = victim.voters();
+        var voters = victim.voters(group);
         switch (random.nextInt(16)) {
             case 0 -> cluster.cut(List.of(victim), others);
             case 1 -> split(cluster, nodes);
             case 2 -> others.forEach(other -> cluster.cut(victim, other));
             case 3 -> others.forEach(other -> cluster.cut(other, victim));
             case 4 -> bridge(cluster, others);
-            case 5 -> cluster.cutLog(victim);
+            case 5 -> cluster.cutLog(victim, group);
             case 6 -> {
-                cluster.cutLog(victim);
+                cluster.cutLog(victim, group);
                 cluster.slowDown(victim);
             }
             case 7, 8 -> pause(cluster, victim);
@@ -79,7 +83,7 @@ public final class ClusterFaults {
             case 11, 12 -> others.removeAll(changeVoters(cluster, victim));
             case 13, 14 -> {
                 var next = others.get(random.nextInt(others.size())).id();
-                cluster.run(victim, log -> log.transfer(next));
+                cluster.run(victim, group, log -> log.transfer(next));
                 return;
             }
             default -> nodes.forEach(this::setClocks);
@@ -93,7 +97,7 @@ public final class ClusterFaults {
     /** Starts an election at one of the nodes, as a late message of an earlier leader can. */
     private <P> void elect(SimulatedCluster<P> cluster, List<ClusterNode<P>> nodes) {
         if (!nodes.isEmpty()) {
-            cluster.run(nodes.get(random.nextInt(nodes.size())), SimulatedLog::campaign);
+            cluster.run(nodes.get(random.nextInt(nodes.size())), group, SimulatedLog::campaign);
         }
     }
 
@@ -104,7 +108,7 @@ public final class ClusterFaults {
     private <P> void pause(SimulatedCluster<P> cluster, ClusterNode<P> victim) {
         if (random.nextBoolean()) {
             cluster.slowDown(victim);
-            cluster.cutLog(victim);
+            cluster.cutLog(victim, group);
             sleep(IN_FLIGHT);
         }
         victim.machine().pause();
@@ -130,7 +134,7 @@ public final class ClusterFaults {
      */
     private <P> List<ClusterNode<P>> changeVoters(
             SimulatedCluster<P> cluster, ClusterNode<P> leader) {
-        var before = leader.voters();
+        var before = leader.voters(group);
         var next = new ArrayList<>(cluster.nodes());
         next.removeIf(node -> before.contains(node.id()) && random.nextInt(4) > 0);
         if (next.isEmpty() || (!next.contains(leader) && random.nextInt(4) > 0)) {
@@ -138,7 +142,7 @@ public final class ClusterFaults {
         }
         Set<InstanceId> voters =
                 next.stream().map(ClusterNode::id).collect(Collectors.toUnmodifiableSet());
-        cluster.run(leader, log -> log.changeVoters(voters));
+        cluster.run(leader, group, log -> log.changeVoters(voters));
         if (random.nextBoolean()) {
             var replaced = new ArrayList<>(cluster.nodes());
             replaced.removeAll(next);

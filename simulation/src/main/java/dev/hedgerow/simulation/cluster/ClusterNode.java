@@ -1,7 +1,5 @@
 package dev.hedgerow.simulation.cluster;
 
-import dev.hedgerow.consensus.PeerTransport;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import java.util.Optional;
@@ -14,20 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param <P> the program that runs on it
  */
 public final class ClusterNode<P> {
-    /** What a program gets when it starts. */
-    public record NodeProcess(
-            InstanceId id, Environment environment, SimulatedLog log, PeerTransport transport) {}
 
     private final InstanceId id;
     private final SimulatedNode machine;
-    private final RaftDisk disk;
+
     private @Nullable NodeProcess process;
     private @Nullable P program;
 
-    ClusterNode(InstanceId id, SimulatedNode machine, RaftDisk disk) {
+    ClusterNode(InstanceId id, SimulatedNode machine) {
         this.id = id;
         this.machine = machine;
-        this.disk = disk;
     }
 
     public InstanceId id() {
@@ -36,10 +30,6 @@ public final class ClusterNode<P> {
 
     public SimulatedNode machine() {
         return machine;
-    }
-
-    RaftDisk disk() {
-        return disk;
     }
 
     /** The running process; empty after a crash. */
@@ -66,17 +56,21 @@ public final class ClusterNode<P> {
     }
 
     /** The term in which this node leads; 0 if it does not. */
-    public long leads() {
-        return process == null ? 0 : process.log().leads();
+    public long leads(int group) {
+        return log(group).map(SimulatedLog::leads).orElse(0L);
+    }
+
+    Optional<SimulatedLog> log(int group) {
+        return process().flatMap(running -> running.log(group));
     }
 
     /** Every voter that this node knows of; empty if it is down. */
-    Set<InstanceId> voters() {
-        return process == null ? Set.of() : process.log().voters();
+    Set<InstanceId> voters(int group) {
+        return log(group).map(SimulatedLog::voters).orElse(Set.of());
     }
 
     @Override
     public String toString() {
-        return "%s: %s".formatted(id, process == null ? "down" : process.log());
+        return "%s: %s".formatted(id, process == null ? "down" : process);
     }
 }

@@ -1,9 +1,9 @@
 package dev.hedgerow.simulation.cluster;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.simulation.cluster.ClusterNode.NodeProcess;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,9 +29,10 @@ public final class SimulatedCluster<P> {
     public record Options(int nodes, int voters, boolean syncLies) {}
 
     private final SimulatedWorld world;
-    private final SimulatedNetwork<RaftMessage> logNetwork;
+    private final List<SimulatedGroup> groups = new ArrayList<>();
+    private final List<SimulatedNetwork<?>> networks = new ArrayList<>();
     private final SimulatedNetwork<SimulatedTransport.Message> requestNetwork;
-    private final GroupInvariants invariants = new GroupInvariants();
+    private final Set<InstanceId> firstVoters;
     private final Function<NodeProcess, P> boot;
     private final Ids ids;
     private final List<ClusterNode<P>> nodes = new ArrayList<>();
@@ -42,22 +43,19 @@ public final class SimulatedCluster<P> {
     public SimulatedCluster(SimulatedWorld world, Options options, Function<NodeProcess, P> boot) {
         this.world = world;
         this.boot = boot;
-        logNetwork = new SimulatedNetwork<>(world);
+
         requestNetwork = new SimulatedNetwork<>(world);
         ids = new Ids(world.outside());
         var members = new ArrayList<InstanceId>();
         for (int node = 0; node < options.nodes(); node++) {
             members.add(ids.instance());
         }
-        var first = Set.copyOf(members.subList(0, options.voters()));
-        var log = List.of(RaftEntry.configuration(1, List.of(first)));
-        for (InstanceId id : members) {
-            var disk =
-                    new RaftDisk(
-                            first.contains(id) ? log : List.of(),
-                            options.syncLies(),
-                            world.random());
-            nodes.add(new ClusterNode<>(id, world.node("node-" + nodes.size()), disk));
+        firstVoters = Set.copyOf(members.subList(0, options.voters()));
+        members.forEach(id -> nodes.add(new ClusterNode<>(id, world.node("node-" + nodes.size()))));
+        networks.add(requestNetwork);
+        for (int group = 0; group < RaftGroups.GROUPS_MAX; group++) {
+            groups.add(new SimulatedGroup(world, members, options.syncLies()));
+            networks.add(groups.getLast().network());
         }
     }
 
@@ -66,11 +64,16 @@ public final class SimulatedCluster<P> {
         return List.copyOf(nodes);
     }
 
-    /** The node that leads in the newest term; empty if none does. */
-    public Optional<ClusterNode<P>> leader() {
+    /** The number of groups that any process has opened. */
+    int groups() {
+        return (int) groups.stream().filter(SimulatedGroup::exists).count();
+    }
+
+    /** The node that leads a group in the newest term; empty if none does. */
+    public Optional<ClusterNode<P>> leader(int group) {
         return nodes.stream()
-                .filter(node -> node.leads() > 0)
-                .max(Comparator.comparingLong(ClusterNode::leads));
+                .filter(node -> node.leads(group) > 0)
+                .max(Comparator.comparingLong(node -> node.leads(group)));
     }
 
     /** The transport of a client outside of all nodes. */
@@ -85,47 +88,46 @@ public final class SimulatedCluster<P> {
 
     private void start(ClusterNode<P> node) {
         var environment = node.machine().environment();
-        var others = nodes.stream().map(ClusterNode::id).filter(id -> !id.equals(node.id()));
-        var raft =
-                new Raft(
-                        node.id(),
-                        others.toList(),
-                        node.disk(),
-                        logNetwork,
-                        environment,
-                        invariants);
-        var log = new SimulatedLog(node.id(), raft, logNetwork, environment, invariants);
         var transport = new SimulatedTransport(node.id(), environment, requestNetwork);
-        var process = new NodeProcess(node.id(), environment, log, transport);
+        var process = new NodeProcess(node.id(), environment, transport, groups, firstVoters);
         node.begin(process);
         environment.threads().start("boot", () -> node.started(boot.apply(process)));
     }
 
     /** Kills the process. Its disk loses what was not synced. */
     public void crash(ClusterNode<P> node) {
-        logNetwork.disconnect(node.id());
-        requestNetwork.disconnect(node.id());
+        networks.forEach(network -> network.disconnect(node.id()));
         node.end();
         node.machine().crash();
     }
 
     /** Runs an action on a node, unless it is down. */
-    public void run(ClusterNode<P> node, Consumer<SimulatedLog> action) {
-        node.process()
-                .ifPresent(process ->
-                        process.environment()
+    public void run(ClusterNode<P> node, int group, Consumer<SimulatedLog> action) {
+        node.log(group)
+                .ifPresent(log ->
+                        node.process()
+                                .orElseThrow()
+                                .environment()
                                 .threads()
-                                .start("fault", () -> action.accept(process.log())));
+                                .start("fault", () -> action.accept(log)));
+    }
+
+    /**
+     * Removes the long delays from the logs that are opened from now on, for a test that sets the
+     * times itself.
+     */
+    public void applyPromptly() {
+        groups.forEach(SimulatedGroup::applyPromptly);
     }
 
     /** Whether some messages are lost, repeated or late. */
     void unreliable(boolean unreliable) {
-        logNetwork.unreliable(unreliable);
-        requestNetwork.unreliable(unreliable);
+        networks.forEach(network -> network.unreliable(unreliable));
     }
 
-    /** Cuts the log of a node from all other nodes. Requests still arrive. */
-    public void cutLog(ClusterNode<P> node) {
+    /** Cuts one log of a node from all other nodes. Requests still arrive. */
+    public void cutLog(ClusterNode<P> node, int group) {
+        var logNetwork = groups.get(group).network();
         for (ClusterNode<P> other : nodes) {
             logNetwork.cut(node.id(), other.id());
             logNetwork.cut(other.id(), node.id());
@@ -139,8 +141,7 @@ public final class SimulatedCluster<P> {
 
     /** Cuts one direction between two nodes. */
     public void cut(ClusterNode<P> from, ClusterNode<P> to) {
-        logNetwork.cut(from.id(), to.id());
-        requestNetwork.cut(from.id(), to.id());
+        networks.forEach(network -> network.cut(from.id(), to.id()));
     }
 
     /** Cuts these nodes from those, in both directions. Clients reach all of them. */
@@ -160,8 +161,7 @@ public final class SimulatedCluster<P> {
 
     /** Repairs the networks, continues the paused nodes, and starts those that are down. */
     public void repair() {
-        logNetwork.heal();
-        requestNetwork.heal();
+        networks.forEach(SimulatedNetwork::heal);
         resume();
         start();
     }

@@ -22,7 +22,6 @@ public final class SimulatedLog implements ReplicatedLog {
     private static final Duration TICK = Duration.ofMillis(100);
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(1);
     private static final long USUAL_DELAY = Duration.ofMillis(2).toNanos();
-    private static final long LONG_DELAY = Duration.ofSeconds(1).toNanos();
 
     /** The next call of the state machine. */
     private sealed interface Step {
@@ -43,6 +42,7 @@ public final class SimulatedLog implements ReplicatedLog {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Raft raft;
+    private final long longDelay;
     private long applied;
     private long reportedTerm;
     private boolean isClosed;
@@ -53,7 +53,9 @@ public final class SimulatedLog implements ReplicatedLog {
             Raft raft,
             SimulatedNetwork<RaftMessage> network,
             Environment environment,
-            GroupInvariants invariants) {
+            GroupInvariants invariants,
+            Duration delayMax) {
+        this.longDelay = delayMax.toNanos();
         this.self = self;
         this.raft = raft;
         this.network = network;
@@ -103,7 +105,7 @@ public final class SimulatedLog implements ReplicatedLog {
         while (!isClosed) {
             int chance = environment.random().nextInt(256);
             if (chance < 16) {
-                delay(chance == 0 ? LONG_DELAY : USUAL_DELAY);
+                delay(chance == 0 ? longDelay : USUAL_DELAY);
             }
             switch (nextStep()) {
                 case Step.Apply(long index, RaftEntry entry) -> {
@@ -116,7 +118,7 @@ public final class SimulatedLog implements ReplicatedLog {
                 }
                 case Step.Start(long term) -> stateMachine.startLeading(term);
                 case Step.Stop _ -> {
-                    delay(environment.random().nextInt(4) == 0 ? LONG_DELAY : USUAL_DELAY);
+                    delay(environment.random().nextInt(4) == 0 ? longDelay : USUAL_DELAY);
                     stateMachine.stopLeading();
                 }
                 case Step.End _ -> {}

@@ -4,19 +4,24 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.simulation.ClusterMachine;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.simulation.RangeMoves;
 import dev.hedgerow.simulation.Scenario;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * One workload on a cluster with faults. Afterwards every node must serve, and have the same data.
+ *
+ * @param groups the number of Raft groups between which the rows move
  */
-public record ConsistencyScenario() implements Scenario {
+public record ConsistencyScenario(int groups) implements Scenario {
     private static final Duration FAULTS = Duration.ofSeconds(8);
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -29,7 +34,7 @@ public record ConsistencyScenario() implements Scenario {
 
     @Override
     public String name() {
-        return "consistency";
+        return groups == 1 ? "consistency" : "consistency-groups";
     }
 
     @Override
@@ -51,10 +56,15 @@ public record ConsistencyScenario() implements Scenario {
                         world,
                         random.nextInt(4) == 0 ? 5 : 3,
                         StoreOptions.DEFAULT.withRecentBytes(16_000));
+        var moves = new RangeMoves(groups, bounds(), random);
         world.play(() -> {
+            if (groups > 1 && random.nextInt(4) > 0) {
+                moves.spread(machine.start().getFirst());
+            }
             machine.runWithFaults(
                     FAULTS,
                     (_, store, environment) -> {
+                        moves.start(store, environment);
                         for (int client = 0; client < CLIENTS_OF_NODE; client++) {
                             environment
                                     .threads()
@@ -71,6 +81,13 @@ public record ConsistencyScenario() implements Scenario {
             counts.crash();
         }
         return WorkloadStatistics.of(world, counts);
+    }
+
+    private static List<Key> bounds() {
+        return Stream.<Object>of("home", "written", 0, 1, 2, 3, 4, 5, 7, 10, 50, 1_000)
+                .map(ConsistencyWorkload.ROWS::key)
+                .sorted()
+                .toList();
     }
 
     private static void work(ConsistencyWorkload workload, Store store, SimulatedWorld world) {

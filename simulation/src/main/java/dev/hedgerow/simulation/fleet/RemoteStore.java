@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation.fleet;
 
+import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -9,6 +10,8 @@ import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Store.ChangePosition;
+import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.nio.file.Path;
@@ -274,6 +277,26 @@ final class RemoteStore implements Store {
 
     @Override
     public Watch watch(List<KeyRange> ranges) {
+        throw near();
+    }
+
+    @Override
+    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
+        throw near();
+    }
+
+    @Override
+    public List<Range> ranges() {
+        throw near();
+    }
+
+    @Override
+    public void move(List<KeyRange> keys, int group) {
+        throw near();
+    }
+
+    @Override
+    public void catchUp() {
         throw near();
     }
 

@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.simulation.cluster.ClusterNode.NodeProcess;
+import dev.hedgerow.simulation.cluster.NodeProcess;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;

@@ -14,21 +14,24 @@ import java.util.function.UnaryOperator;
  *
  * @param around replaces the store of each node by one that lacks a protection
  * @param logs replaces the log of each process likewise
+ * @param groups the number of Raft groups between which the rows move
  */
 public record ClusterScenario(
-        UnaryOperator<Store> around, BiFunction<Environment, ReplicatedLog, ReplicatedLog> logs)
+        UnaryOperator<Store> around,
+        BiFunction<Environment, ReplicatedLog, ReplicatedLog> logs,
+        int groups)
         implements Scenario {
-    public ClusterScenario() {
-        this(UnaryOperator.identity(), (_, log) -> log);
+    public ClusterScenario(int groups) {
+        this(UnaryOperator.identity(), (_, log) -> log, groups);
     }
 
     @Override
     public String name() {
-        return "cluster";
+        return groups == 1 ? "cluster" : "cluster-groups";
     }
 
     @Override
     public WorkloadStatistics play(SimulatedWorld world) {
-        return new ClusterWorkload(world, around, logs).play();
+        return new ClusterWorkload(world, around, logs, groups).play();
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulation.ClusterMachine;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.simulation.RangeMoves;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Store;
@@ -37,6 +38,7 @@ final class ClusterWorkload {
     private final UnaryOperator<Store> around;
     private final ClusterMachine machine;
     private final Clock clock;
+    private final RangeMoves moves;
     private final History history = new History();
     private final SerializabilityChecker check = new SerializabilityChecker(history);
     private final List<Client> clients = new ArrayList<>();
@@ -47,7 +49,9 @@ final class ClusterWorkload {
     ClusterWorkload(
             SimulatedWorld world,
             UnaryOperator<Store> around,
-            BiFunction<Environment, ReplicatedLog, ReplicatedLog> logs) {
+            BiFunction<Environment, ReplicatedLog, ReplicatedLog> logs,
+            int groups) {
+        moves = new RangeMoves(groups, TestKeys.bounds(), world.random());
         this.world = world;
         this.around = around;
         machine = new ClusterMachine(world, NODES, OPTIONS, logs);
@@ -74,6 +78,9 @@ final class ClusterWorkload {
     private void run() {
         var first = machine.start().getFirst();
         await("the first transaction is refused", () -> isOpened(first));
+        if (world.random().nextBoolean()) {
+            moves.spread(first);
+        }
         machine.runWithFaults(FAULTS, this::work);
         var stores = machine.runWithoutFaults(this::settle);
         await("clients do not settle", () -> clients.stream().allMatch(Client::hasSettled));
@@ -107,6 +114,7 @@ final class ClusterWorkload {
             Client client = clients.get(number);
             threads.start("client-" + number, () -> client.work(seen, environment));
         }
+        moves.start(store, environment);
         threads.start("observer", () -> observers.get(node).work(seen, environment));
         if (node == 0) {
             threads.start("watcher", () -> watcher.work(seen));

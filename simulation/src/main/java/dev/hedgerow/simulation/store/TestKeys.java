@@ -6,6 +6,7 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The keys that the store simulation uses. */
 final class TestKeys {
@@ -51,6 +52,29 @@ final class TestKeys {
 
     static Key ledger(int attempt) {
         return LEDGER.key(attempt);
+    }
+
+    /** Bounds of ranges that divide what transactions use together, in ascending order. */
+    static List<Key> bounds() {
+        return Stream.of(
+                        DATA.key(),
+                        account(3),
+                        account(6),
+                        counter(0),
+                        counter(1),
+                        DATA.key("home"),
+                        DATA.key("home", 1),
+                        BulkLoadStep.range(1).from(),
+                        DATA.key("mixed", "a"),
+                        DATA.key("mixed", 0),
+                        name(2),
+                        onCall(0, 1),
+                        onCall(1, 1),
+                        seat(1, 200),
+                        LEDGER.key(),
+                        KeyRange.all(LEDGER).to())
+                .sorted()
+                .toList();
     }
 
     private static List<Key> mixed() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
@@ -77,7 +78,7 @@ final class DeposedLeader {
     private void run(SimulatedWorld world, Cut cut) {
         // the leader needs a moment if it is new
         write(cluster.nodes(), BEFORE);
-        var old = cluster.leader().orElseThrow();
+        var old = cluster.leader(RaftGroups.SYSTEM).orElseThrow();
         assertThat(read(old.id())).isEqualTo(BEFORE);
 
         cut.accept(cluster, old);
@@ -93,7 +94,7 @@ final class DeposedLeader {
                         });
         var others = new ArrayList<>(cluster.nodes());
         others.remove(old);
-        cluster.run(others.getFirst(), SimulatedLog::campaign);
+        cluster.run(others.getFirst(), RaftGroups.SYSTEM, SimulatedLog::campaign);
         write(others, AFTER);
         for (int i = 0; i < 20; i++) {
             lateAnswers.add(read(old.id()));
@@ -134,13 +135,14 @@ final class DeposedLeader {
      * gives up, and the nodes elect one.
      */
     private void transferInVain() {
-        var leader = cluster.leader().orElseThrow();
+        var leader = cluster.leader(RaftGroups.SYSTEM).orElseThrow();
         var next = new ArrayList<>(cluster.nodes());
         next.remove(leader);
         cluster.cut(leader, next.getFirst());
-        cluster.run(leader, log -> log.transfer(next.getFirst().id()));
-        long term = leader.leads();
-        while (cluster.leader().stream().allMatch(node -> node.leads() <= term)) {
+        cluster.run(leader, RaftGroups.SYSTEM, log -> log.transfer(next.getFirst().id()));
+        long term = leader.leads(RaftGroups.SYSTEM);
+        while (cluster.leader(RaftGroups.SYSTEM).stream()
+                .allMatch(node -> node.leads(RaftGroups.SYSTEM) <= term)) {
             clock.sleep(Duration.ofMillis(10));
         }
         cluster.repair();
@@ -157,6 +159,6 @@ final class DeposedLeader {
     static void slowDown(
             SimulatedCluster<RegisterServer> cluster, ClusterNode<RegisterServer> leader) {
         cluster.slowDown(leader);
-        cluster.cutLog(leader);
+        cluster.cutLog(leader, RaftGroups.SYSTEM);
     }
 }

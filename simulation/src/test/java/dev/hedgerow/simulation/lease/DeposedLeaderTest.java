@@ -3,7 +3,7 @@ package dev.hedgerow.simulation.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.LeaderLease;
-import dev.hedgerow.simulation.cluster.SimulatedCluster;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.simulation.lease.DeposedLeader.Cut;
 import java.time.Duration;
 import java.util.function.LongFunction;
@@ -23,7 +23,11 @@ final class DeposedLeaderTest {
                     .as("the old leader answers until its lease ends")
                     .isBetween(Duration.ofMillis(450), LeaderLease.DURATION);
             assertThat(
-                            DeposedLeader.play(seed, LeaseFault.NONE, SimulatedCluster::cutLog)
+                            DeposedLeader.play(
+                                            seed,
+                                            LeaseFault.NONE,
+                                            (cluster, leader) ->
+                                                    cluster.cutLog(leader, RaftGroups.SYSTEM))
                                     .lateAnswers)
                     .containsOnly(-1L);
             assertThat(
@@ -64,7 +68,11 @@ final class DeposedLeaderTest {
     @Test
     void K3_deposedLeaderWithoutAProtectionReturnsAnOldValue() {
         assertThat(returnsOldValue(LeaseFault.NO_WAIT, DeposedLeader::cutOff)).isTrue();
-        assertThat(returnsOldValue(LeaseFault.IGNORES_TERMS, SimulatedCluster::cutLog)).isTrue();
+        assertThat(
+                        returnsOldValue(
+                                LeaseFault.IGNORES_TERMS,
+                                (cluster, leader) -> cluster.cutLog(leader, RaftGroups.SYSTEM)))
+                .isTrue();
         assertThat(returnsOldValue(LeaseFault.STARTS_WITH_ANSWER, DeposedLeader::slowDown))
                 .isTrue();
     }

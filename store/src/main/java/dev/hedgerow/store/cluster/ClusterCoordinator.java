@@ -1,13 +1,9 @@
 package dev.hedgerow.store.cluster;
 
-import dev.hedgerow.consensus.LeaderLease;
-import dev.hedgerow.consensus.PeerTransport;
-import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.WouldBlockException;
@@ -15,10 +11,13 @@ import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import dev.hedgerow.store.commit.StoreClock;
 import dev.hedgerow.store.commit.TransactionCoordinator;
+import dev.hedgerow.store.group.GroupReads;
+import dev.hedgerow.store.group.IntentRecovery;
+import dev.hedgerow.store.group.TwoPhaseCommit;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.EntryLog.Versioned;
-import dev.hedgerow.store.log.TransactionId;
 import dev.hedgerow.store.replica.Replica;
+import dev.hedgerow.store.replica.ReplicaState;
 import dev.hedgerow.store.storage.BulkIngest;
 import dev.hedgerow.store.storage.Storage;
 import dev.hedgerow.store.version.VersionedReader;
@@ -27,36 +26,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * Transactions on a node of a cluster. The function of a transaction runs on this node, at a
- * timestamp from the leader, and the leader decides about it.
- *
- * <p>If the leader is lost before it has answered, this node begins a session with the next one.
- * Then no transaction of the earlier session can be committed any more, so the log up to the begin
- * of the new session tells which of them were. Those that were not run again.
+ * timestamp from the leader, and the leaders of its groups decide about it.
  */
 public final class ClusterCoordinator implements TransactionCoordinator {
     /** How long some rows of a bulk load wait for a leader. */
     private static final Duration LOAD_MAX = Duration.ofSeconds(30);
-
-    /** Between two questions to a leader that is behind this node. */
-    private static final Duration LEADER_PAUSE = Duration.ofMillis(1);
 
     /** A node that has sent no request for this time counts as stopped. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
     private static final String OWNER_PARTS = " ";
 
-    private final ClusterReplica state;
-    private final ReplicatedLog log;
+    private final Replica replica;
+    private final RaftGroups groups;
+    private final GroupClients clients;
+    private final GroupClient system;
+    private final GroupReads reads;
+    private final TwoPhaseCommit commits;
     private final StoreClock time;
-    private final PeerTransport transport;
     private final Environment environment;
-    private final ReadTimestamps timestamps;
-    private final Sessions sessions;
     private final InstanceId self;
     private final String owner;
 
@@ -68,31 +59,34 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     public ClusterCoordinator(
             Storage storage,
             Replica replica,
-            ReplicatedLog log,
-            PeerTransport transport,
+            RaftGroups groups,
             StoreClock time,
             Environment environment) {
-        this.log = log;
+        this.replica = replica;
+        this.groups = groups;
         this.time = time;
-        this.transport = transport;
+
         this.environment = environment;
-        self = log.membership().self();
+        self = groups.system().membership().self();
         owner = self + OWNER_PARTS + Long.toHexString(environment.random().nextLong());
-        var lease = new LeaderLease(log::membership, transport, environment);
-        state = new ClusterReplica(storage, replica, log, lease, environment);
-        timestamps = new ReadTimestamps(environment.clock(), () -> leader().flatMap(Leader::read));
-        sessions = new Sessions(self, environment, this::leader);
-        transport.serve(LeaderRequests.SERVICE, LeaderRequests.answers(state::leader));
-        log.start(state);
+        clients = new GroupClients(storage, replica, groups, environment);
+        system = clients.system();
+        reads = new GroupReads(replica, clients, environment.clock());
+        commits = new TwoPhaseCommit(clients, environment);
+        replica.readers().useBarriers(reads::barrier);
+        clients.start(new IntentRecovery(replica, clients, reads, this::read, environment)::start);
     }
 
-    private Optional<Leader> leader() {
-        return log.membership()
-                .leader()
-                .map(node ->
-                        node.equals(self)
-                                ? state.leader()
-                                : new LeaderRequests.Remote(transport, node));
+    /** The first configuration for a new group. */
+    public byte[] configuration() {
+        return groups.configuration();
+    }
+
+    /** See {@link Store#catchUp}. */
+    public void catchUp(Deadline deadline) {
+        try (var now = read(deadline)) {
+            reads.awaitResolved(now.stamp(), deadline);
+        }
     }
 
     /** Sends the rows of a bulk load through the log instead of writing them to this node only. */
@@ -105,14 +99,12 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         var writes = new Proposal.Writes(Map.of(), List.of(), Set.of(), rows, bytes);
         Deadline deadline = environment.clock().deadline(LOAD_MAX);
         while (true) {
-            var verdict = new CompletableFuture<Verdict>();
-            submit(new Proposal(Proposal.Reads.NONE, writes, verdict::complete), deadline);
-            switch (verdict.join()) {
+            switch (system.propose(Proposal.Reads.NONE, writes, deadline)) {
                 case Verdict.Accepted _ -> {
                     return;
                 }
                 // the leader changed; rows that are written twice are the same rows
-                case Verdict.Conflicted _ -> {}
+                case Verdict.Conflicted _, Verdict.RangeMoved _ -> {}
                 case Verdict.Failed(var failure) -> throw failure;
             }
         }
@@ -132,163 +124,86 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         if (node.equals(self.value())) {
             return !load.owner().equals(owner);
         }
-        return state.leader() instanceof Leadership here
-                && (!InstanceId.matches(node) || here.isSilent(new InstanceId(node), SILENCE_MAX));
+        return system.leadership()
+                .filter(here ->
+                        !InstanceId.matches(node)
+                                || here.isSilent(new InstanceId(node), SILENCE_MAX))
+                .isPresent();
     }
 
     /** What this node does as the leader. */
     public Store.Leadership leadership() {
-        return state.leader() instanceof Leadership here ? here.status() : Store.Leadership.NONE;
+        return system.leadership().map(Leadership::status).orElse(Store.Leadership.NONE);
     }
 
     /** Whether this node leads the cluster. */
     public boolean isLeading() {
-        return state.leader() instanceof Leadership;
+        return system.isLeading();
     }
 
     @Override
     public VersionedReader read(Deadline deadline) {
         // the leader sends no request, so its reads need not wait for each other
-        Optional<CommitTimestamp> here =
-                state.leader() instanceof Leadership own ? own.stamp() : Optional.empty();
+        Optional<CommitTimestamp> here = system.leadership().flatMap(Leadership::stamp);
         if (here.isPresent()) {
             time.lead();
-            return state.replica().readers().at(here.get());
+            replica.progress().close(RaftGroups.SYSTEM, here.get());
+            return replica.readers().at(here.get());
         }
-        // a watch can fire here for an entry that the leader has not applied yet
-        long seen = state.replica().applied().index();
-        Optional<ReadTimestamp> read = timestamps.get(deadline);
-        while (read.isPresent() && read.get().index() < seen) {
-            environment.clock().sleep(LEADER_PAUSE);
-            read = timestamps.get(deadline);
-        }
-        if (read.isEmpty() || !state.awaitApplied(read.get().index(), deadline)) {
-            throw HedgerowException.of(
-                    Failure.NOT_READY,
-                    read.isEmpty()
-                            ? "The cluster has no leader now; try again"
-                            : "This node has not applied the newest commits; try again, or ask another node");
-        }
+        ReadTimestamp read = system.read(deadline);
         if (isLeading()) {
             time.lead();
         } else {
-            time.follow(read.get().time());
+            time.follow(read.time());
         }
-        return state.replica().readers().at(read.get().stamp());
+        return replica.readers().at(read.stamp());
+    }
+
+    /**
+     * With several groups, what all of them have applied is older than the commits of this node.
+     */
+    private boolean usesApplied() {
+        return !isLeading() && replica.state().hasOneGroup();
     }
 
     @Override
     public Optional<VersionedReader> readApplied() {
-        return isLeading() ? Optional.empty() : Optional.of(state.replica().readers().now());
+        return usesApplied() ? Optional.of(replica.readers().now()) : Optional.empty();
     }
 
     @Override
     public Optional<VersionedReader> readAppliedInMemory() {
-        // the first session needs a request
-        return isLeading() || sessions.newest().isEmpty()
-                ? Optional.empty()
-                : Optional.of(state.replica().readers().nowInMemory());
+        return usesApplied() && system.hasSession()
+                ? Optional.of(replica.readers().nowInMemory())
+                : Optional.empty();
     }
 
     @Override
     public VersionedReader readInMemory() {
-        ReadTimestamp read =
-                sessions.newest()
-                        .filter(session -> state.isLeading(session.leader()))
-                        .flatMap(session -> session.leader().read())
-                        .orElseThrow(WouldBlockException::new);
-        return state.replica().readers().inMemoryAt(read.stamp());
+        // with several groups, the timestamp can wait for an entry
+        if (!system.hasLocalSession() || !replica.state().hasOneGroup()) {
+            throw new WouldBlockException();
+        }
+        return replica.readers()
+                .inMemoryAt(
+                        system.leadership()
+                                .flatMap(Leadership::stamp)
+                                .orElseThrow(WouldBlockException::new));
     }
 
     @Override
     public void submit(Proposal proposal, Deadline deadline) {
-        Optional<Session> current = sessions.current(deadline);
-        if (current.isEmpty()) {
-            proposal.decide(
-                    new Verdict.Failed(
-                            HedgerowException.of(
-                                    Failure.NOT_READY,
-                                    "The cluster has no leader now; nothing was written")));
-            return;
-        }
-        Session session = current.get();
-        if (session.leader() instanceof Leadership here) {
-            submitHere(proposal, session, here, deadline);
-        } else if (session.queue().isFull()) {
-            proposal.decide(
-                    new Verdict.Failed(
-                            HedgerowException.of(
-                                    Failure.OVERLOADED,
-                                    "Too many transactions wait for the leader; nothing was written, try again")));
+        ReplicaState state = replica.state();
+        if (state.hasOneGroup()) {
+            system.submit(proposal, deadline);
         } else {
-            submitRemote(proposal, session, deadline);
-        }
-    }
-
-    private void submitHere(
-            Proposal proposal, Session session, Leadership here, Deadline deadline) {
-        TransactionId id = session.next();
-        state.expect(id);
-        Runnable resolve = () -> startResolve(proposal, session, id, deadline);
-        Consumer<Verdict> callback =
-                verdict ->
-                        Leadership.decided(verdict)
-                                .ifPresentOrElse(known -> finish(proposal, id, known), resolve);
-        if (!here.submit(new Proposal(proposal.reads(), proposal.writes(), id, callback))) {
-            resolve.run();
-        }
-    }
-
-    private void submitRemote(Proposal proposal, Session session, Deadline deadline) {
-        TransactionId id = session.next();
-        state.expect(id);
-        Consumer<Optional<Verdict>> callback =
-                verdict -> {
-                    if (verdict.isEmpty()) {
-                        startResolve(proposal, session, id, deadline);
-                        return;
-                    }
-                    if (verdict.get() instanceof Verdict.Accepted(var stamp)) {
-                        // the layers above read their own commits from this node's state
-                        var _ = state.awaitVisible(stamp, deadline);
-                    }
-                    finish(proposal, id, verdict.get());
-                };
-        session.queue()
-                .propose(
-                        new ProposedTransaction(id, proposal.reads(), proposal.writes()), callback);
-    }
-
-    private void startResolve(
-            Proposal proposal, Session lost, TransactionId id, Deadline deadline) {
-        environment.threads().start("store-outcome", () -> resolve(proposal, lost, id, deadline));
-    }
-
-    private void finish(Proposal proposal, TransactionId id, Verdict verdict) {
-        var _ = state.outcome(id);
-        proposal.decide(verdict);
-    }
-
-    /** Learns from the log what became of a transaction whose leader did not answer. */
-    private void resolve(Proposal proposal, Session lost, TransactionId id, Deadline deadline) {
-        Optional<Session> next = sessions.after(lost, deadline);
-        boolean known = next.isPresent() && state.awaitApplied(next.get().index(), deadline);
-        var committed = state.outcome(id);
-        // without a ready leader, an earlier one can still answer reads without this commit
-        if (committed.isPresent() && next.isPresent()) {
-            proposal.decide(new Verdict.Accepted(committed.get()));
-        } else if (known) {
-            proposal.decide(new Verdict.Conflicted(null));
-        } else {
-            proposal.decide(
-                    new Verdict.Failed(
-                            HedgerowException.of(
-                                    Failure.OUTCOME_UNKNOWN, Failure.OUTCOME_UNKNOWN.sentence())));
+            commits.submit(proposal, state, deadline);
         }
     }
 
     @Override
     public void close() {
-        state.close();
+        clients.close();
+        replica.close();
     }
 }

@@ -2,61 +2,41 @@ package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.LogPosition;
-import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.log.EntryLog.RemoteCommit;
 import dev.hedgerow.store.log.TransactionId;
-import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
 import dev.hedgerow.store.storage.Storage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the store on a node of a cluster, and its leadership while it is elected. */
+/** The state of one group on a node of a cluster, and its leadership while it is elected. */
 final class ClusterReplica implements StateMachine {
     private final Storage storage;
-    private final Replica replica;
-    private final ReplicatedLog log;
+    private final GroupContext group;
     private final LeaderLease lease;
-    private final Environment environment;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final Runnable afterEntry;
 
     /** The transactions of this node whose outcome is not known yet; the log adds commits. */
-    private final Map<TransactionId, Optional<CommitTimestamp>> outcomes =
+    private final Map<TransactionId, CompletableFuture<CommitTimestamp>> outcomes =
             new ConcurrentHashMap<>();
 
-    private final AtomicInteger waiting = new AtomicInteger();
     private volatile @Nullable Leadership leadership;
 
     /** The newest term whose leader has released its lease. After a restart it is not known. */
     private volatile long released;
 
-    ClusterReplica(
-            Storage storage,
-            Replica replica,
-            ReplicatedLog log,
-            LeaderLease lease,
-            Environment environment) {
+    ClusterReplica(Storage storage, GroupContext group, LeaderLease lease, Runnable afterEntry) {
         this.storage = storage;
-        this.replica = replica;
-        this.log = log;
+        this.group = group;
         this.lease = lease;
-        this.environment = environment;
-    }
-
-    Replica replica() {
-        return replica;
+        this.afterEntry = afterEntry;
     }
 
     /** What this node says when it is asked as the leader. */
@@ -72,7 +52,7 @@ final class ClusterReplica implements StateMachine {
 
     @Override
     public LogPosition applied() {
-        return StoredPosition.newest(storage::readDurable).log();
+        return StoredPosition.newest(storage::readDurable, group.number()).log();
     }
 
     @Override
@@ -84,20 +64,16 @@ final class ClusterReplica implements StateMachine {
         var decoded = EntryFormat.read(entry);
         // before the entry counts as applied: then an outcome that is missing is final
         learn(decoded.transactions());
-        replica.apply(decoded, position, () -> {});
-        if (waiting.get() > 0) {
-            lock.lock();
-            try {
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
-        }
+        group.replica().apply(group.number(), decoded, position, () -> {});
+        afterEntry.run();
     }
 
     private void learn(List<RemoteCommit> commits) {
         for (RemoteCommit commit : commits) {
-            outcomes.replace(commit.transaction(), Optional.of(commit.stamp()));
+            var outcome = outcomes.get(commit.transaction());
+            if (outcome != null) {
+                outcome.complete(commit.stamp());
+            }
         }
     }
 
@@ -109,7 +85,7 @@ final class ClusterReplica implements StateMachine {
     @Override
     public void startLeading(long term) {
         lease.startLeading(term, released);
-        leadership = new Leadership(new TermLog(log, term, replica), replica, environment, lease);
+        leadership = new Leadership(group, term, lease);
     }
 
     @Override
@@ -119,7 +95,7 @@ final class ClusterReplica implements StateMachine {
         leadership = null;
         if (ended != null) {
             // the last entry may still wait for its outcome
-            environment.threads().start("store-leadership-end", ended::end);
+            group.environment().threads().start("store-leadership-end", ended::end);
         }
     }
 
@@ -129,54 +105,38 @@ final class ClusterReplica implements StateMachine {
         if (current != null && lease.release(term)) {
             current.end();
             // without this entry, the next leader waits
-            var _ = log.append(term, EntryFormat.release());
+            var _ = group.log().append(term, EntryFormat.release());
         }
     }
 
-    /** Remembers the outcome of a transaction from now on. */
-    void expect(TransactionId transaction) {
-        outcomes.put(transaction, Optional.empty());
+    /** Remembers the outcome of a transaction from now on. The log completes the result. */
+    CompletableFuture<CommitTimestamp> expect(TransactionId transaction) {
+        var outcome = new CompletableFuture<CommitTimestamp>();
+        outcomes.put(transaction, outcome);
+        return outcome;
     }
 
     /** The commit of a transaction, if the log has it; it is forgotten. */
     Optional<CommitTimestamp> outcome(TransactionId transaction) {
-        Optional<CommitTimestamp> outcome = outcomes.remove(transaction);
-        return outcome == null ? Optional.empty() : outcome;
+        return Optional.ofNullable(outcomes.remove(transaction))
+                .filter(CompletableFuture::isDone)
+                .map(CompletableFuture::join);
     }
 
     /** Waits until this node has applied an entry; false if that takes too long. */
     boolean awaitApplied(long index, Deadline deadline) {
-        return await(() -> replica.applied().index() >= index, deadline);
+        return group.replica().progress().await(_ -> group.applied().index() >= index, deadline);
     }
 
     /** Waits until this node sees a commit. */
     boolean awaitVisible(CommitTimestamp stamp, Deadline deadline) {
-        return await(() -> !stamp.isAfter(replica.visible()), deadline);
-    }
-
-    private boolean await(BooleanSupplier reached, Deadline deadline) {
-        if (reached.getAsBoolean()) {
-            return true;
-        }
-        lock.lock();
-        waiting.incrementAndGet();
-        try {
-            while (!reached.getAsBoolean()) {
-                if (deadline.passed(environment.clock())) {
-                    return false;
-                }
-                environment.clock().await(lock, changed, deadline.left(environment.clock()));
-            }
-            return true;
-        } finally {
-            waiting.decrementAndGet();
-            lock.unlock();
-        }
+        return group.replica()
+                .progress()
+                .await(_ -> !stamp.isAfter(group.applied().stamp()), deadline);
     }
 
     void close() {
         stopLeading();
-        log.close();
-        replica.close();
+        group.log().close();
     }
 }

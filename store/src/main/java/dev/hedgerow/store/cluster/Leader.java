@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.commit.Proposal;
 import java.util.List;
@@ -14,6 +15,21 @@ interface Leader {
 
     /** A timestamp for reads; empty if the node does not lead, or its lease is not valid. */
     Optional<ReadTimestamp> read();
+
+    /**
+     * Closes a timestamp that the oracle has issued: no later entry has one up to it. Empty like
+     * {@link #read}.
+     */
+    default Optional<ReadTimestamp> close(CommitTimestamp at) {
+        return Optional.empty();
+    }
+
+    /**
+     * The first of some consecutive timestamps for another group; empty unless this is the oracle.
+     */
+    default Optional<CommitTimestamp> reserve(int count) {
+        return Optional.empty();
+    }
 
     /**
      * Begins a session of a node. From then on, no transaction of an earlier session of the node

@@ -1,10 +1,14 @@
 package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.commit.Proposal.Verdict;
+import dev.hedgerow.store.commit.ProposalFormat;
+import dev.hedgerow.store.log.MessageReader;
+import dev.hedgerow.store.log.MessageWriter;
 import dev.hedgerow.store.log.TransactionId;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +33,8 @@ final class LeaderRequests {
     private static final int READ = 0;
     private static final int BEGIN = 1;
     private static final int PROPOSE = 2;
+    private static final int CLOSE = 3;
+    private static final int RESERVE = 4;
 
     // the kinds of answers
     private static final int EMPTY = 0;
@@ -38,6 +44,7 @@ final class LeaderRequests {
     private static final int ACCEPTED = 4;
     private static final int CONFLICTED = 5;
     private static final int FAILED = 6;
+    private static final int MOVED = 7;
 
     private LeaderRequests() {}
 
@@ -56,13 +63,11 @@ final class LeaderRequests {
 
     private static byte[] answer(Leader leader, InstanceId from, MessageReader in) {
         return switch (in.integer()) {
-            case READ ->
-                    leader.read()
-                            .map(read ->
-                                    message(TIMESTAMP)
-                                            .stamp(read.stamp())
-                                            .number(read.index())
-                                            .number(read.time().toEpochMilli()))
+            case READ -> timestamp(leader.read());
+            case CLOSE -> timestamp(leader.close(in.stamp()));
+            case RESERVE ->
+                    leader.reserve(in.integer())
+                            .map(message(TIMESTAMP)::stamp)
                             .orElseGet(() -> message(EMPTY))
                             .message();
             case BEGIN ->
@@ -93,6 +98,16 @@ final class LeaderRequests {
         };
     }
 
+    private static byte[] timestamp(Optional<ReadTimestamp> answer) {
+        return answer.map(read ->
+                        message(TIMESTAMP)
+                                .stamp(read.stamp())
+                                .number(read.index())
+                                .number(read.time().toEpochMilli()))
+                .orElseGet(() -> message(EMPTY))
+                .message();
+    }
+
     private static void verdict(MessageWriter out, Verdict verdict) {
         switch (verdict) {
             case Verdict.Accepted(var stamp) -> out.number(ACCEPTED).stamp(stamp);
@@ -102,6 +117,7 @@ final class LeaderRequests {
                     out.key(key);
                 }
             }
+            case Verdict.RangeMoved(var key) -> out.number(MOVED).key(key);
             case Verdict.Failed(var failure) ->
                     out.number(FAILED)
                             .text(failure.failure().name())
@@ -126,7 +142,23 @@ final class LeaderRequests {
 
         @Override
         public Optional<ReadTimestamp> read() {
-            return ask(message(READ), READ_TIMEOUT)
+            return askTimestamp(message(READ));
+        }
+
+        @Override
+        public Optional<ReadTimestamp> close(CommitTimestamp at) {
+            return askTimestamp(message(CLOSE).stamp(at));
+        }
+
+        @Override
+        public Optional<CommitTimestamp> reserve(int count) {
+            return ask(message(RESERVE).number(count), READ_TIMEOUT)
+                    .filter(in -> in.integer() == TIMESTAMP)
+                    .map(MessageReader::stamp);
+        }
+
+        private Optional<ReadTimestamp> askTimestamp(MessageWriter request) {
+            return ask(request, READ_TIMEOUT)
                     .filter(in -> in.integer() == TIMESTAMP)
                     .map(in ->
                             new ReadTimestamp(
@@ -169,6 +201,7 @@ final class LeaderRequests {
                 case ACCEPTED -> Optional.of(new Verdict.Accepted(in.stamp()));
                 case CONFLICTED ->
                         Optional.of(new Verdict.Conflicted(in.integer() == 1 ? in.key() : null));
+                case MOVED -> Optional.of(new Verdict.RangeMoved(in.key()));
                 case FAILED -> {
                     Failure failure = Failure.valueOf(in.text());
                     yield Optional.of(new Verdict.Failed(HedgerowException.of(failure, in.text())));

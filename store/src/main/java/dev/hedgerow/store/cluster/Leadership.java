@@ -1,10 +1,13 @@
 package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.LeaderLease;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.commit.OldestWork;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** The leadership of this node in one term: its sequencer, and the sessions of the nodes. */
 final class Leadership implements Leader {
@@ -35,7 +39,17 @@ final class Leadership implements Leader {
     private static final Set<Failure> UNDECIDED =
             EnumSet.of(Failure.OUTCOME_UNKNOWN, Failure.UNAVAILABLE, Failure.SHUTTING_DOWN);
 
-    private final Replica replica;
+    /** Longer than an election in the system group. */
+    private static final Duration ORACLE_MAX = Duration.ofSeconds(4);
+
+    private static final Duration ORACLE_PAUSE = Duration.ofMillis(10);
+
+    private final GroupContext group;
+    private final TermLog log;
+
+    /** Only the system group has it. */
+    private final @Nullable TimestampOracle oracle;
+
     private final Sequencer sequencer;
     private final LeaderLease lease;
     private final long term;
@@ -48,12 +62,16 @@ final class Leadership implements Leader {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<InstanceId, LeaderSession> sessions = new HashMap<>();
 
-    Leadership(TermLog log, Replica replica, Environment environment, LeaderLease lease) {
-        this.replica = replica;
+    Leadership(GroupContext group, long term, LeaderLease lease) {
+        this.group = group;
         this.lease = lease;
-        this.term = log.term();
+        this.term = term;
+        Replica replica = group.replica();
+        Environment environment = group.environment();
         clock = environment.clock();
         begun = clock.nanos();
+        oracle = group.number() == RaftGroups.SYSTEM ? new TimestampOracle(replica, clock) : null;
+        log = new TermLog(group, term, oracle == null ? this::askOracle : oracle::reserve);
         this.sequencer =
                 new Sequencer(
                         log,
@@ -63,6 +81,37 @@ final class Leadership implements Leader {
                                 CommitTimestamp.ZERO),
                         environment);
         sequencer.start();
+    }
+
+    private CommitTimestamp askOracle(int count) {
+        Deadline deadline = clock.deadline(ORACLE_MAX);
+        while (true) {
+            Optional<CommitTimestamp> first =
+                    group.oracle().get().flatMap(leader -> leader.reserve(count));
+            if (first.isPresent()) {
+                return first.get();
+            }
+            if (!lease.isReady(term)) {
+                throw HedgerowException.of(
+                        Failure.UNAVAILABLE,
+                        "This node does not lead group %d any more".formatted(group.number()));
+            }
+            if (deadline.passed(clock)) {
+                throw HedgerowException.of(
+                        Failure.NOT_READY,
+                        "Group %d gets no timestamps from the leader of the cluster; nothing was written, try again"
+                                .formatted(group.number()));
+            }
+            clock.sleep(ORACLE_PAUSE);
+        }
+    }
+
+    @Override
+    public Optional<CommitTimestamp> reserve(int count) {
+        if (oracle == null || !lease.isReady(term)) {
+            return Optional.empty();
+        }
+        return oracle.share(count, sequencer).filter(_ -> lease.isValid(term));
     }
 
     @Override
@@ -86,19 +135,37 @@ final class Leadership implements Leader {
 
     /** The timestamp of {@link #read}, for a transaction of this node. */
     Optional<CommitTimestamp> stamp() {
-        return confirmed().map(EntryLog.Position::stamp);
+        return confirmed(newest()).map(EntryLog.Position::stamp);
     }
 
-    private Optional<EntryLog.Position> confirmed() {
-        var newest = replica.applied();
+    private CommitTimestamp newest() {
+        return oracle == null ? log.applied().stamp() : oracle.shared();
+    }
+
+    /**
+     * The position from which a replica can read at the timestamp, with this timestamp or a later
+     * one.
+     */
+    private Optional<EntryLog.Position> confirmed(CommitTimestamp at) {
+        if (!log.awaitApplied(at)) {
+            return Optional.empty();
+        }
+        var applied = log.applied();
         // the lease is checked last: until now, no other leader has acknowledged anything
-        return lease.isValid(term) ? Optional.of(newest) : Optional.empty();
+        return lease.isValid(term)
+                ? Optional.of(new EntryLog.Position(applied.index(), applied.stamp().max(at)))
+                : Optional.empty();
     }
 
     @Override
     public Optional<ReadTimestamp> read() {
-        return confirmed()
-                .map(newest -> new ReadTimestamp(newest.stamp(), newest.index(), clock.instant()));
+        return close(newest());
+    }
+
+    @Override
+    public Optional<ReadTimestamp> close(CommitTimestamp at) {
+        return confirmed(at)
+                .map(closed -> new ReadTimestamp(closed.stamp(), closed.index(), clock.instant()));
     }
 
     @Override
@@ -120,7 +187,7 @@ final class Leadership implements Leader {
         var verdict = new CompletableFuture<Verdict>();
         sequencer.submit(Proposal.barrier(verdict::complete));
         return verdict.join() instanceof Verdict.Accepted
-                ? new SessionStart.Begun(replica.applied().index())
+                ? new SessionStart.Begun(log.applied().index())
                 : new SessionStart.NoLeader();
     }
 

@@ -2,6 +2,7 @@ package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.log.TransactionId;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -11,6 +12,7 @@ final class Session {
     private final long number;
     private final Leader leader;
     private final ProposalQueue queue;
+    private final ProposalQueue resolutions;
     private final long index;
     private final AtomicLong transactions = new AtomicLong();
 
@@ -22,12 +24,16 @@ final class Session {
         this.number = number;
         this.leader = leader;
         this.queue = new ProposalQueue(leader, environment);
+        this.resolutions = new ProposalQueue(leader, environment);
         this.index = index;
     }
 
-    /** The queue for a leader on another node. */
-    ProposalQueue queue() {
-        return queue;
+    /**
+     * The queue for a leader on another node. Resolutions have a separate one, because other
+     * proposals wait for them.
+     */
+    ProposalQueue queue(Proposal proposal) {
+        return proposal.writes().phase() instanceof Proposal.Phase.Resolve ? resolutions : queue;
     }
 
     Leader leader() {

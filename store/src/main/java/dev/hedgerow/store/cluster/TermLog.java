@@ -1,11 +1,16 @@
 package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.log.EntryLog;
-import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntFunction;
 
 /** The replicated log while this node leads in one term. */
 final class TermLog implements EntryLog {
@@ -15,23 +20,91 @@ final class TermLog implements EntryLog {
      */
     private static final Duration LINGER = Duration.ofMillis(5);
 
-    private final ReplicatedLog log;
-    private final long term;
-    private final Replica replica;
+    /** Shorter than the time for which a node waits for a read timestamp. */
+    private static final Duration ENTRY_MAX = Duration.ofMillis(400);
 
-    TermLog(ReplicatedLog log, long term, Replica replica) {
-        this.log = log;
+    private final GroupContext group;
+    private final long term;
+    private final IntFunction<CommitTimestamp> timestamps;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    /** The lowest timestamp that the entry in flight can have; the maximum if there is none. */
+    private CommitTimestamp inFlight = CommitTimestamp.MAX;
+
+    private long releases;
+
+    /**
+     * @param timestamps reserves some timestamps at the oracle
+     */
+    TermLog(GroupContext group, long term, IntFunction<CommitTimestamp> timestamps) {
+        this.group = group;
         this.term = term;
-        this.replica = replica;
+        this.timestamps = timestamps;
     }
 
-    long term() {
-        return term;
+    @Override
+    public int group() {
+        return group.number();
+    }
+
+    @Override
+    public CommitTimestamp reserve(int count) {
+        // a reader can get a later timestamp before the answer of the oracle arrives here
+        change(() -> inFlight = CommitTimestamp.ZERO);
+        CommitTimestamp first = timestamps.apply(count);
+        change(() -> inFlight = first);
+        return first;
+    }
+
+    @Override
+    public void release() {
+        change(() -> {
+            inFlight = CommitTimestamp.MAX;
+            releases++;
+        });
+    }
+
+    private void change(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Waits until every entry up to a timestamp is applied. The oracle has issued it before the
+     * call, so only the entry in flight can be among them.
+     *
+     * @return false if the outcome of this entry is not known in time
+     */
+    boolean awaitApplied(CommitTimestamp at) {
+        if (!at.isAfter(applied().stamp())) {
+            return true;
+        }
+        Clock clock = group.environment().clock();
+        Deadline deadline = clock.deadline(ENTRY_MAX);
+        lock.lock();
+        try {
+            long before = releases;
+            while (releases == before && !inFlight.isAfter(at)) {
+                if (deadline.passed(clock)) {
+                    return false;
+                }
+                clock.await(lock, changed, deadline.left(clock));
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override
     public void prepare() {
-        if (!replica.hasRoom()) {
+        if (!group.replica().hasRoom()) {
             throw HedgerowException.of(
                     Failure.DISK_FULL, "The disk is full; nothing was written, and reads continue");
         }
@@ -39,7 +112,7 @@ final class TermLog implements EntryLog {
 
     @Override
     public void propose(Entry entry, Runnable visible) {
-        if (log.append(term, EntryFormat.write(entry)) != ReplicatedLog.Outcome.APPLIED) {
+        if (group.log().append(term, EntryFormat.write(entry)) != ReplicatedLog.Outcome.APPLIED) {
             throw HedgerowException.of(
                     Failure.OUTCOME_UNKNOWN,
                     "This node does not lead in term %d any more".formatted(term));
@@ -54,7 +127,7 @@ final class TermLog implements EntryLog {
 
     @Override
     public Position applied() {
-        return replica.applied();
+        return group.applied();
     }
 
     @Override

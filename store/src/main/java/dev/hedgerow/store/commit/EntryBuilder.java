@@ -4,7 +4,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.load.LoadClaims;
 import dev.hedgerow.store.log.EntryLog.Entry;
 import dev.hedgerow.store.log.EntryLog.RemoteCommit;
@@ -15,22 +14,30 @@ import dev.hedgerow.store.replica.Replica;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Converts accepted transactions to the writes of one log entry. */
 public final class EntryBuilder {
     private final Replica replica;
+    private final int group;
     private final LoadClaims claims;
+    private final ConflictWindow window;
+    private final List<Intent> prepared = new ArrayList<>();
+    private final Set<Key> resolved = new LinkedHashSet<>();
     private final List<Versioned> writes = new ArrayList<>();
     private final Map<Key, byte[]> written = new HashMap<>();
     private final List<RemoteCommit> transactions = new ArrayList<>();
 
-    EntryBuilder(Replica replica, LoadClaims claims) {
+    EntryBuilder(Replica replica, int group, LoadClaims claims, ConflictWindow window) {
+        this.group = group;
+        this.window = window;
         this.replica = replica;
         this.claims = claims;
     }
@@ -42,7 +49,7 @@ public final class EntryBuilder {
      * @param last the newest timestamp
      */
     Entry build(long previous, CommitTimestamp last) {
-        return new Entry(previous, last, writes, transactions);
+        return new Entry(previous, last, writes, transactions, prepared, List.copyOf(resolved));
     }
 
     /**
@@ -50,35 +57,81 @@ public final class EntryBuilder {
      * refuses the whole transaction if a counter overflows, is invalid or is above its limit, or if
      * a load owns a key.
      */
-    boolean add(Proposal proposal, CommitTimestamp commitTimestamp, ConflictWindow window) {
-        NavigableMap<Key, byte[]> decided;
-        List<KeyRange> loaded;
+    boolean add(Proposal proposal, CommitTimestamp commitTimestamp) {
         try {
             Optional<Key> full = aboveLimit(proposal.writes);
             if (full.isPresent()) {
                 proposal.decide(new Proposal.Verdict.Conflicted(full.get()));
                 return false;
             }
-            decided = decide(proposal.writes, commitTimestamp);
-            loaded = claims.accept(decided);
-            proposal.writes.loaded().forEach(row -> claims.checkOpen(row.stamp()));
+            switch (proposal.writes.phase()) {
+                case Proposal.Phase.Commit _ -> commit(proposal.writes, commitTimestamp);
+                case Proposal.Phase.Prepare(Key record) ->
+                        prepare(record, proposal, commitTimestamp);
+                case Proposal.Phase.Resolve(Key record, var commit) -> resolve(record, commit);
+            }
         } catch (HedgerowException e) {
             proposal.decide(new Proposal.Verdict.Failed(e));
             return false;
         }
-        decided.forEach((key, value) -> {
-            writes.add(new Versioned(key, commitTimestamp, value));
-            written.put(key, value);
-            window.wrote(key, commitTimestamp);
-        });
-        proposal.writes.conflicts().forEach(key -> window.wrote(key, commitTimestamp));
-        loaded.forEach(range -> window.wrote(range, commitTimestamp));
-        writes.addAll(proposal.writes.loaded());
+
         TransactionId transaction = proposal.transaction;
         if (transaction != null) {
             transactions.add(new RemoteCommit(transaction, commitTimestamp));
         }
         return true;
+    }
+
+    private void commit(Proposal.Writes proposed, CommitTimestamp stamp) {
+        NavigableMap<Key, byte[]> decided = decide(proposed, stamp);
+        claims.check(decided);
+        proposed.loaded().forEach(row -> claims.checkOpen(row.stamp()));
+        write(decided, proposed.conflicts(), stamp);
+        writes.addAll(proposed.loaded());
+    }
+
+    /**
+     * Everything that can fail happens here. Counters get their values, because the intent locks
+     * them.
+     */
+    private void prepare(Key record, Proposal proposal, CommitTimestamp stamp) {
+        Proposal.Writes proposed = proposal.writes;
+        claims.check(decide(proposed, stamp));
+        var changes = new TreeMap<>(proposed.changes());
+        changes.replaceAll((key, change) ->
+                change instanceof Change.InPlace(var counter, long operand, _)
+                        ? new Change.Put(counterBytes(combined(key, counter, operand)))
+                        : change);
+        prepared.add(
+                new Intent(
+                        record,
+                        stamp,
+                        proposal.reads,
+                        new Proposal.Writes(
+                                changes,
+                                proposed.stamped(),
+                                proposed.conflicts(),
+                                List.of(),
+                                proposed.bytes())));
+    }
+
+    /** Several nodes can resolve the same intent. */
+    private void resolve(Key record, Optional<CommitTimestamp> commit) {
+        Intent intent = replica.state().group(group).intents().get(record);
+        if (intent != null && resolved.add(record) && commit.isPresent()) {
+            write(decide(intent.writes(), commit.get()), intent.writes().conflicts(), commit.get());
+        }
+    }
+
+    private void write(
+            NavigableMap<Key, byte[]> decided, Set<Key> conflicts, CommitTimestamp stamp) {
+        decided.forEach((key, value) -> {
+            writes.add(new Versioned(key, stamp, value));
+            written.put(key, value);
+            window.wrote(key, stamp);
+        });
+        conflicts.forEach(key -> window.wrote(key, stamp));
+        claims.accept(decided).forEach(range -> window.wrote(range, stamp));
     }
 
     /** A counter that the transaction would raise above its limit. */
@@ -129,7 +182,7 @@ public final class EntryBuilder {
         byte[] inEntry = written.get(key);
         byte[] value =
                 inEntry == null
-                        ? replica.latest(key).orElse(null)
+                        ? replica.latest(group, key).orElse(null)
                         : StorageFormat.isDeleted(inEntry) ? null : StorageFormat.payload(inEntry);
         return value == null ? null : counterValue(key, value);
     }
@@ -146,7 +199,7 @@ public final class EntryBuilder {
         return ByteBuffer.wrap(value).getLong();
     }
 
-    private static byte[] filled(byte[] template, int[] offsets, CommitTimestamp commitTimestamp) {
+    static byte[] filled(byte[] template, int[] offsets, CommitTimestamp commitTimestamp) {
         byte[] bytes = template.clone();
         for (int offset : offsets) {
             ByteBuffer.wrap(bytes).putLong(offset, commitTimestamp.value());

@@ -34,6 +34,13 @@ public final class IdempotencyTokens {
         return Tuple.of(token.home().bytes(), token.text());
     }
 
+    /** The home key of a token; empty for the key of another row. */
+    public static Optional<Key> home(Key key) {
+        return key.subspace() == TOKENS.number()
+                ? Optional.of(Key.wrap(key.tuple().bytes(0)))
+                : Optional.empty();
+    }
+
     /** The keys of all rows that are no tokens. */
     public static KeyRange otherKeys() {
         return new KeyRange(KeyRange.all(TOKENS).to(), Key.wrap(new byte[] {-1, -1, -1, -1}));

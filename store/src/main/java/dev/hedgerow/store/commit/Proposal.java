@@ -6,6 +6,7 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.TransactionId;
+import dev.hedgerow.store.range.SystemKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,31 @@ public final class Proposal {
     /**
      * A write whose key or value contains the timestamp of the commit: bytes with their offsets.
      */
-    public record StampedPut(byte[] key, int[] keyOffsets, Change.PutStamped value) {}
+    public record StampedPut(byte[] key, int[] keyOffsets, Change.PutStamped value) {
+        /** The interval in which the key lies if the transaction commits after this timestamp. */
+        public KeyRange keysAfter(CommitTimestamp stamp) {
+            return new KeyRange(
+                    Key.wrap(EntryBuilder.filled(key, keyOffsets, stamp)),
+                    Key.wrap(EntryBuilder.filled(key, keyOffsets, CommitTimestamp.MAX)));
+        }
+    }
+
+    /**
+     * What a group does with a proposal. The key of its record identifies a transaction across
+     * groups.
+     */
+    public sealed interface Phase {
+        Phase COMMIT = new Commit();
+
+        /** Validates and writes. */
+        record Commit() implements Phase {}
+
+        /** Validates, and places an {@link Intent}. */
+        record Prepare(Key record) implements Phase {}
+
+        /** Removes an intent, and writes its changes if the transaction has committed. */
+        record Resolve(Key record, Optional<CommitTimestamp> commit) implements Phase {}
+    }
 
     /** The keys and ranges that must not have changed since the timestamp. */
     public record Reads(CommitTimestamp stamp, Set<Key> keys, List<KeyRange> ranges) {
@@ -43,8 +68,40 @@ public final class Proposal {
             List<StampedPut> stamped,
             Set<Key> conflicts,
             List<Versioned> loaded,
-            long bytes) {
+            long bytes,
+            Phase phase) {
         static final Writes NONE = new Writes(Map.of(), List.of(), Set.of(), List.of(), 0);
+
+        /** Writes that commit at once. */
+        public Writes(
+                Map<Key, Change> changes,
+                List<StampedPut> stamped,
+                Set<Key> conflicts,
+                List<Versioned> loaded,
+                long bytes) {
+            this(changes, stamped, conflicts, loaded, bytes, Phase.COMMIT);
+        }
+
+        /** The request to resolve an intent. */
+        public static Writes resolve(Key record, Optional<CommitTimestamp> commit) {
+            return new Writes(
+                    Map.of(), List.of(), Set.of(), List.of(), 0, new Phase.Resolve(record, commit));
+        }
+
+        /** Whether a row changes that {@linkplain SystemKeys#isGlobal all groups need}. */
+        public boolean areGlobal() {
+            for (Key key : changes.keySet()) {
+                if (SystemKeys.isGlobal(key)) {
+                    return true;
+                }
+            }
+            for (StampedPut put : stamped) {
+                if (SystemKeys.isGlobal(Key.wrap(put.key()))) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /** The outcome of a proposal. */
@@ -55,6 +112,12 @@ public final class Proposal {
          * A concurrent transaction has written something that this one read. Nothing was written.
          */
         record Conflicted(@Nullable Key key) implements Verdict {}
+
+        /**
+         * The group does not own a key, or did not own it at the read timestamp. Nothing was
+         * written. The next read timestamp brings the new catalog.
+         */
+        record RangeMoved(Key key) implements Verdict {}
 
         record Failed(HedgerowException failure) implements Verdict {}
     }
@@ -92,17 +155,16 @@ public final class Proposal {
         return new Proposal(Reads.NONE, Writes.NONE, callback);
     }
 
+    boolean isBarrier() {
+        return writes.equals(Writes.NONE) && reads.areNone();
+    }
+
     public Reads reads() {
         return reads;
     }
 
     public Writes writes() {
         return writes;
-    }
-
-    /** The same transaction with an identity for the log. */
-    public Proposal identifiedBy(TransactionId id) {
-        return new Proposal(reads, writes, id, callback);
     }
 
     public Optional<TransactionId> transaction() {

@@ -11,8 +11,10 @@ import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,19 +42,27 @@ public final class Sequencer {
 
     private static final Duration LINGER_STEP = Duration.ofMillis(1);
 
+    /** How often the transactions that wait for locks are checked while nothing arrives. */
+    private static final Duration LOCKS_CHECKED = Duration.ofMillis(20);
+
     private final EntryLog log;
     private final Replica replica;
     private final OldestWork oldest;
     private final Environment environment;
     private final ArrayBlockingQueue<Proposal> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final Proposal stop = new Proposal(Proposal.Reads.NONE, Proposal.Writes.NONE, _ -> {});
+    private final Proposal wakeUp = Proposal.barrier(_ -> {});
+    private final AtomicBoolean isWakeUpScheduled = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final ContendedKeys contended;
+    private final LockQueue locks;
     private ConflictWindow window;
     private LoadClaims claims;
-    private CommitTimestamp issued;
 
     private boolean isBusy;
+
+    /** Whether the last round has decided anything, which can have freed locks. */
+    private boolean hasDecided;
 
     /** Whether the last entry failed, so that the log has yet to report its outcome. */
     private boolean inDoubt;
@@ -65,8 +75,8 @@ public final class Sequencer {
         this.oldest = oldest;
         this.environment = environment;
         contended = new ContendedKeys(environment.clock());
-        issued = replica.visible();
-        window = new ConflictWindow(issued, WINDOW_KEYS_MAX);
+        locks = new LockQueue(log.group(), environment.clock());
+        window = new ConflictWindow(log.applied().stamp(), WINDOW_KEYS_MAX);
         claims = claims();
     }
 
@@ -115,6 +125,7 @@ public final class Sequencer {
             if (refusing == null) {
                 refusing = HedgerowException.of(Failure.SHUTTING_DOWN, "The store is closed");
             }
+            locks.rejectAll();
             ended.countDown();
             refuseQueued();
         }
@@ -122,7 +133,7 @@ public final class Sequencer {
 
     private boolean runOnce() throws InterruptedException {
         var batch = new Batch();
-        boolean goesOn = fill(batch, queue.take());
+        boolean goesOn = fill(batch, first());
         Deadline end = environment.clock().deadline(log.linger());
         while (goesOn && isBusy && !batch.isFull() && !end.passed(environment.clock())) {
             int size = batch.proposals.size();
@@ -135,6 +146,27 @@ public final class Sequencer {
         isBusy = batch.proposals.size() >= BUSY_MIN;
         commit(batch.proposals);
         return goesOn;
+    }
+
+    /** Waits for a proposal, unless one that waits for locks may go on. */
+    private @Nullable Proposal first() throws InterruptedException {
+        if (locks.isEmpty()) {
+            return queue.take();
+        }
+        if (hasDecided) {
+            return queue.poll();
+        }
+        if (isWakeUpScheduled.compareAndSet(false, true)) {
+            environment.threads().start("store-locks", this::wakeUpLater);
+        }
+        return queue.take();
+    }
+
+    private void wakeUpLater() {
+        environment.clock().sleep(LOCKS_CHECKED);
+        isWakeUpScheduled.set(false);
+        // a full queue has the same effect
+        var _ = queue.offer(wakeUp);
     }
 
     /** The transactions of the next entry. */
@@ -153,31 +185,56 @@ public final class Sequencer {
             if (next == stop) {
                 return false;
             }
-            batch.proposals.add(next);
-            batch.bytes += next.writes.bytes();
+            if (next != wakeUp) {
+                batch.proposals.add(next);
+                batch.bytes += bytes(next);
+            }
         }
         return true;
     }
 
-    private void commit(List<Proposal> batch) {
-        if (batch.isEmpty()) {
-            return;
-        }
+    /** How much a proposal adds to the entry. */
+    private long bytes(Proposal proposal) {
+        Intent intent =
+                proposal.writes.phase() instanceof Proposal.Phase.Resolve(var record, _)
+                        ? replica.state().group(log.group()).intents().get(record)
+                        : null;
+        return (intent == null ? proposal.writes : intent.writes()).bytes();
+    }
+
+    private void commit(List<Proposal> arrived) {
+        List<Proposal> batch = arrived;
         try {
-            if (prepare(batch)) {
-                commitPrepared(batch);
+            batch = locks.admit(arrived, replica.state());
+            hasDecided = !batch.isEmpty();
+            if (hasDecided && prepare(batch)) {
+                Optional<CommitTimestamp> first = reserve(batch);
+                if (first.isPresent()) {
+                    propose(batch, first.get());
+                }
+                log.release();
             }
         } catch (RuntimeException | Error e) {
             fail(batch, e);
         }
     }
 
-    private void commitPrepared(List<Proposal> batch) {
+    /** The first timestamp of the batch. If there is none, the batch is refused. */
+    private Optional<CommitTimestamp> reserve(List<Proposal> batch) {
+        try {
+            return Optional.of(log.reserve(batch.size()));
+        } catch (HedgerowException e) {
+            batch.forEach(proposal -> proposal.decide(new Proposal.Verdict.Failed(e)));
+            return Optional.empty();
+        }
+    }
+
+    private void propose(List<Proposal> batch, CommitTimestamp first) {
         var before = log.applied();
-        var entry = new EntryBuilder(replica, claims);
+        var entry = new EntryBuilder(replica, log.group(), claims, window);
         var accepted = new ArrayList<Proposal>();
         var stamps = new ArrayList<CommitTimestamp>();
-        CommitTimestamp last = issued;
+        CommitTimestamp next = first;
         window.forget(oldest.read().apply(replica.visible()));
         for (Proposal proposal : batch) {
             var conflict = window.check(proposal).or(() -> contended.check(proposal));
@@ -186,19 +243,18 @@ public final class Sequencer {
                 proposal.decide(conflict.get());
                 continue;
             }
-            last = next(last);
-            issued = last;
-            if (entry.add(proposal, last, window)) {
+            if (entry.add(proposal, next)) {
                 contended.recordCommit(proposal);
                 accepted.add(proposal);
-                stamps.add(last);
+                stamps.add(next);
+                next = next.next();
             }
         }
         if (accepted.isEmpty()) {
             return;
         }
         log.propose(
-                entry.build(before.index(), last),
+                entry.build(before.index(), stamps.getLast()),
                 () -> {
                     for (int i = 0; i < accepted.size(); i++) {
                         accepted.get(i).decide(new Proposal.Verdict.Accepted(stamps.get(i)));
@@ -219,16 +275,11 @@ public final class Sequencer {
         }
         if (inDoubt) {
             // both have the changes of an entry that may have failed
-            window = new ConflictWindow(replica.visible(), WINDOW_KEYS_MAX);
+            window = new ConflictWindow(log.applied().stamp(), WINDOW_KEYS_MAX);
             claims = claims();
             inDoubt = false;
         }
         return true;
-    }
-
-    private CommitTimestamp next(CommitTimestamp last) {
-        CommitTimestamp now = CommitTimestamp.at(environment.clock().instant());
-        return now.isAfter(last) ? now : last.next();
     }
 
     private void fail(List<Proposal> batch, Throwable cause) {

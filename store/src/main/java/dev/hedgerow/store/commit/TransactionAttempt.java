@@ -36,6 +36,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
 
     private final VersionedReader base;
     private final StoreReaders readers;
+    private final boolean isCurrent;
     private final Deadline deadline;
     private final TreeMap<Key, Change> changes = new TreeMap<>();
     private final List<StampedPut> stamped = new ArrayList<>();
@@ -51,7 +52,9 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     /**
      * @param base is closed with the attempt
      */
-    TransactionAttempt(StoreReaders readers, VersionedReader base, Deadline deadline) {
+    TransactionAttempt(
+            StoreReaders readers, VersionedReader base, boolean isCurrent, Deadline deadline) {
+        this.isCurrent = isCurrent;
         this.readers = readers;
         this.base = base;
         this.deadline = deadline;
@@ -65,6 +68,11 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     @Override
     public Deadline deadline() {
         return deadline;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return isCurrent;
     }
 
     @Override

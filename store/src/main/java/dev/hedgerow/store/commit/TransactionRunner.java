@@ -78,7 +78,7 @@ public final class TransactionRunner {
         while (true) {
             VersionedReader reader = now.get();
             if (open.tryPin(reader.stamp())) {
-                return new TransactionAttempt(readers, reader, deadline);
+                return new TransactionAttempt(readers, reader, true, deadline);
             }
             // other transactions were committed meanwhile
             reader.close();
@@ -122,7 +122,7 @@ public final class TransactionRunner {
             applied.get().close();
             return Optional.empty();
         }
-        return applied.map(reader -> new TransactionAttempt(readers, reader, deadline));
+        return applied.map(reader -> new TransactionAttempt(readers, reader, false, deadline));
     }
 
     /**
@@ -148,7 +148,8 @@ public final class TransactionRunner {
         return switch (verdict) {
             case Proposal.Verdict.Accepted(CommitTimestamp commitTimestamp) ->
                     new AsyncOutcome.Committed<>(value, commitTimestamp);
-            case Proposal.Verdict.Conflicted _ -> new AsyncOutcome.Refused<>();
+            case Proposal.Verdict.Conflicted _, Proposal.Verdict.RangeMoved _ ->
+                    new AsyncOutcome.Refused<>();
             case Proposal.Verdict.Failed(var failure) -> new AsyncOutcome.Failed<>(failed(failure));
         };
     }
@@ -230,6 +231,7 @@ public final class TransactionRunner {
             case Proposal.Verdict.Accepted(CommitTimestamp commitTimestamp) ->
                     new Attempt.Done<>(new Outcome.Committed<>(value, commitTimestamp));
             case Proposal.Verdict.Conflicted(var key) -> new Attempt.Again<>(key);
+            case Proposal.Verdict.RangeMoved _ -> new Attempt.Again<>(null);
             case Proposal.Verdict.Failed(var failure) -> throw failed(failure);
         };
     }

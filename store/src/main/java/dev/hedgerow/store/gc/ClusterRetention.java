@@ -36,19 +36,25 @@ public final class ClusterRetention implements Retention {
 
     @Override
     public CommitTimestamp advance() {
-        if (!isLeading.getAsBoolean()) {
+        if (isLeading.getAsBoolean()) {
+            var _ = tracker().advance();
+        } else {
             tracker = null;
-            try (var now = replica.readers().now()) {
-                return ProtectedTimestamps.oldest(now);
-            }
         }
+        // this horizon is never after what all groups have applied here
+        try (var now = replica.readers().now()) {
+            return ProtectedTimestamps.oldest(now);
+        }
+    }
+
+    private RetentionTracker tracker() {
         RetentionTracker current = tracker;
         if (current == null) {
             // it goes on from the time that the earlier leaders have measured
             current = new RetentionTracker(store, clock, retention);
             tracker = current;
         }
-        return current.advance();
+        return current;
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class GarbageCollector {
     private static final byte[] START = {1};
 
     private final Storage storage;
+    private final Replica replica;
     private final StoreReaders readers;
     private final TombstoneRangeCache tombstoneRanges;
     private final Horizon horizon;
@@ -55,6 +56,7 @@ public final class GarbageCollector {
     public GarbageCollector(
             Parts parts, Retention retention, Environment environment, StoreOptions options) {
         storage = parts.storage();
+        replica = parts.replica();
         readers = parts.replica().readers();
         tombstoneRanges = parts.replica().tombstoneRanges();
         horizon = parts.replica().horizon();
@@ -165,6 +167,8 @@ public final class GarbageCollector {
         byte[] next;
         RetainedVersions retainedVersions = kept();
         CommitTimestamp now = readers.visible();
+        // a backup must not go back to a timestamp at which the deleted versions were readable
+        replica.storeVisible();
         try (var at = storage.cursor()) {
             at.seek(from);
             var sweep = new VersionPruner(at, retainedVersions, bulkLoadRegistry, garbage);

@@ -40,15 +40,14 @@ public final class LoadClaims {
     }
 
     /**
-     * Accepts the changes of a transaction, which can begin, publish or end loads.
+     * Checks the changes of a transaction, which can begin, publish or end loads.
      *
      * @param changes the stored values
-     * @return the ranges whose rows become visible
      * @throws HedgerowException LOCKED for a change inside the ranges of a load that the
      *     transaction does not publish; OVERLOADED for too many loads; WRONG_STATE if a load was
-     *     published or given up already. Then nothing was accepted.
+     *     published or given up already.
      */
-    public List<KeyRange> accept(NavigableMap<Key, byte[]> changes) {
+    public void check(NavigableMap<Key, byte[]> changes) {
         List<LoadRecord> records = LoadRecord.among(changes);
         claims.forEach((begun, ranges) -> {
             boolean own = records.stream().anyMatch(load -> load.begun().equals(begun));
@@ -56,7 +55,19 @@ public final class LoadClaims {
                 ranges.forEach(range -> checkOutside(range, changes));
             }
         });
-        records.forEach(this::check);
+        records.forEach(this::checkRecord);
+    }
+
+    /**
+     * Accepts changes that have passed {@link #check}, possibly at an earlier leader.
+     *
+     * @return the ranges whose rows become visible
+     */
+    public List<KeyRange> accept(NavigableMap<Key, byte[]> changes) {
+        List<LoadRecord> records = LoadRecord.among(changes);
+        if (records.isEmpty()) {
+            return List.of();
+        }
         update(records);
         return records.stream()
                 .filter(load -> load.published().isPresent())
@@ -71,7 +82,7 @@ public final class LoadClaims {
         }
     }
 
-    private void check(LoadRecord load) {
+    private void checkRecord(LoadRecord load) {
         if (load.isDeleted()) {
             return;
         }

@@ -8,6 +8,7 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.range.SystemKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ public record LoadRecord(
         List<KeyRange> ranges,
         String owner) {
     private static final Subspace LOADS = new Subspace(2, "bulk loads");
-    private static final KeyRange ALL = KeyRange.all(LOADS);
+
+    /** The keys of all records. */
+    public static final KeyRange ALL = KeyRange.all(LOADS);
 
     public LoadRecord {
         ranges = List.copyOf(ranges);
@@ -93,6 +96,7 @@ public record LoadRecord(
 
     /** Writes the record of a new load. The timestamp of the commit identifies it. */
     public static void begin(Transaction tx, List<KeyRange> ranges, String owner) {
+        SystemKeys.dependOnGroups(tx);
         Tuple row = row(null, ranges);
         tx.putVersionstamped(
                 LOADS, Tuple.of(Tuple.COMMIT_STAMP), owner.isEmpty() ? row : row.with(owner));
@@ -100,6 +104,7 @@ public record LoadRecord(
 
     /** Makes the rows of a load visible with the transaction. */
     static void publish(Transaction tx, CommitTimestamp begun, List<KeyRange> ranges) {
+        SystemKeys.dependOnGroups(tx);
         tx.putVersionstamped(LOADS, Tuple.of(begun), row(Tuple.COMMIT_STAMP, ranges));
     }
 
@@ -115,6 +120,7 @@ public record LoadRecord(
 
     /** Gives up a load, whose rows can then never become visible. */
     static void delete(Transaction tx, CommitTimestamp begun) {
+        SystemKeys.dependOnGroups(tx);
         tx.delete(LOADS.key(begun));
     }
 

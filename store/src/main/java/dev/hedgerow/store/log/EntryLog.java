@@ -2,6 +2,7 @@ package dev.hedgerow.store.log;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.commit.Intent;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,6 +19,20 @@ public interface EntryLog extends AutoCloseable {
      *     again
      */
     void prepare();
+
+    /** The Raft group whose log this is. */
+    int group();
+
+    /**
+     * Reserves consecutive timestamps for the next entry, and returns the first one. Later reads
+     * wait for {@link #release}.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException if there are none now; can be called again
+     */
+    CommitTimestamp reserve(int count);
+
+    /** Ends the reservation. It is not called while the outcome of the entry is unknown. */
+    void release();
 
     /**
      * Proposes the entry after {@link #applied}, and returns when it is durable and visible here.
@@ -50,12 +65,17 @@ public interface EntryLog extends AutoCloseable {
      * @param previous the index of the previous entry
      * @param stamp the newest stamp in it
      * @param transactions those of other nodes, which learn their outcome from the entry
+     * @param prepared new intents
+     * @param resolved the records of intents that end. Their writes have earlier timestamps than
+     *     the entry.
      */
     record Entry(
             long previous,
             CommitTimestamp stamp,
             List<Versioned> writes,
-            List<RemoteCommit> transactions) {}
+            List<RemoteCommit> transactions,
+            List<Intent> prepared,
+            List<Key> resolved) {}
 
     /**
      * One version of a key. {@code value} begins with the kind byte. A row of a bulk load has the

@@ -1,6 +1,9 @@
 package dev.hedgerow.store.log;
 
 import dev.hedgerow.consensus.LogPosition;
+import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.replica.Replica;
@@ -9,10 +12,27 @@ import java.time.Duration;
 /** The log of a single node: one synced batch of the storage has the entry and its position. */
 public final class LocalLog implements EntryLog {
     private final Replica replica;
+    private final TimestampCounter timestamps;
     private boolean inDoubt;
 
-    public LocalLog(Replica replica) {
+    public LocalLog(Replica replica, Clock clock) {
         this.replica = replica;
+        timestamps = new TimestampCounter(clock, replica.visible());
+    }
+
+    @Override
+    public int group() {
+        return RaftGroups.SYSTEM;
+    }
+
+    @Override
+    public CommitTimestamp reserve(int count) {
+        return timestamps.reserve(count);
+    }
+
+    @Override
+    public void release() {
+        // no read has a timestamp after the newest entry, so none waits
     }
 
     @Override
@@ -30,7 +50,7 @@ public final class LocalLog implements EntryLog {
     @Override
     public void propose(Entry entry, Runnable visible) {
         inDoubt = true;
-        replica.apply(entry, LogPosition.START, visible);
+        replica.apply(group(), entry, LogPosition.START, visible);
         inDoubt = false;
     }
 
@@ -41,7 +61,7 @@ public final class LocalLog implements EntryLog {
 
     @Override
     public Position applied() {
-        return replica.applied();
+        return replica.applied(group());
     }
 
     @Override

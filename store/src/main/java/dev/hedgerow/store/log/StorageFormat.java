@@ -1,5 +1,6 @@
 package dev.hedgerow.store.log;
 
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import java.lang.invoke.MethodHandles;
@@ -24,6 +25,12 @@ public final class StorageFormat {
     /** The key of the stored tombstone ranges. */
     public static final byte[] STRETCHES = meta("stretches");
 
+    /**
+     * The key of a timestamp up to which the storage has all commits. Only a store with several
+     * groups has it.
+     */
+    public static final byte[] RESOLVED = meta("resolved");
+
     public static final byte[] DELETED = {0};
     public static final byte[] LOADED_DELETED = {3};
     private static final byte VALUE = 1;
@@ -41,6 +48,25 @@ public final class StorageFormat {
 
     private static byte[] meta(String name) {
         return ("\0" + name).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The key of a group's position. */
+    public static byte[] applied(int group) {
+        return group == RaftGroups.SYSTEM ? APPLIED : meta("group/" + group + "/applied");
+    }
+
+    /** The prefix of the keys of a group's intents. */
+    public static byte[] intents(int group) {
+        return meta("group/" + group + "/intent/");
+    }
+
+    /** The key of an intent, which has no versions. */
+    public static byte[] intent(int group, Key record) {
+        byte[] prefix = intents(group);
+        return ByteBuffer.allocate(prefix.length + record.bytes().length)
+                .put(prefix)
+                .put(record.bytes())
+                .array();
     }
 
     public static byte[] value(byte[] payload) {

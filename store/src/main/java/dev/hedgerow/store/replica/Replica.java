@@ -1,17 +1,21 @@
 package dev.hedgerow.store.replica;
 
 import dev.hedgerow.consensus.LogPosition;
+import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.EntryLog.Entry;
 import dev.hedgerow.store.log.EntryLog.Position;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.range.RangeCatalog;
+import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.storage.Batch;
 import dev.hedgerow.store.storage.Storage;
 import dev.hedgerow.store.version.Horizon;
@@ -22,11 +26,12 @@ import dev.hedgerow.store.version.TombstoneRangeCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The state of the store on this node. It applies the entries of the log in their order: it stores
- * the rows of an entry together with its position, updates the caches, and then makes the entry
- * visible. One thread at a time applies entries; any thread reads.
+ * The state of the store on this node. It applies the entries of each group in their order: it
+ * stores the rows of an entry together with its position, updates the caches, and then makes the
+ * entry visible. One thread at a time applies entries; any thread reads.
  */
 public final class Replica implements AutoCloseable {
     private final Storage storage;
@@ -37,8 +42,10 @@ public final class Replica implements AutoCloseable {
     private final WatchRegistry watches;
     private final StoreReaders readers;
 
-    /** The newest visible entry. Every entry up to it is applied. */
-    private volatile Position applied;
+    private final ReplicaProgress progress;
+
+    /** Held while an entry is applied. */
+    private final ReentrantLock lock = new ReentrantLock();
 
     /**
      * @param rowBytes the approximate size of the cache for rows
@@ -46,32 +53,88 @@ public final class Replica implements AutoCloseable {
     public Replica(Storage storage, Clock clock, long rowBytes) {
         this.storage = storage;
         StoredPosition.checkFormat(storage);
-        applied = StoredPosition.newest(storage::read).entry();
-        CommitTimestamp newest = applied.stamp();
+        progress =
+                new ReplicaProgress(
+                        new ReplicaState(
+                                StoredGroups.read(storage),
+                                RangeCatalog.FIRST,
+                                CommitTimestamp.ZERO),
+                        clock);
+        CommitTimestamp newest = state().newest();
         rows = new RowCache(newest, rowBytes);
         tombstoneRanges = new TombstoneRangeCache(storage, newest);
         watches = new WatchRegistry(clock);
         watches.committingAnything(newest);
         readers = new StoreReaders(storage, rows, tombstoneRanges, loads, horizon, this::visible);
         load();
+        if (!state().hasOneGroup()) {
+            RangeCatalog catalog = storedCatalog();
+            progress.update(now -> now.withGlobalChange(catalog, newest));
+        }
+    }
+
+    private RangeCatalog storedCatalog() {
+        try (var now = readers.newest()) {
+            return RangeCatalog.read(now);
+        }
     }
 
     /** Loads what the stored rows say about bulk loads and the horizon. */
     private void load() {
         try (var now = readers.newest()) {
             loads.learn(now);
+        }
+        // the horizon must not pass a group that has applied less than the system group
+        try (var now = state().hasOneGroup() ? readers.newest() : readers.now()) {
             horizon.moveTo(ProtectedTimestamps.oldest(now));
         }
     }
 
-    /** Where the entries of the log go on. */
-    public Position applied() {
-        return applied;
+    public ReplicaState state() {
+        return progress.state();
     }
 
-    /** The newest visible timestamp. */
+    public ReplicaProgress progress() {
+        return progress;
+    }
+
+    /** Where the entries of a group go on. */
+    public Position applied(int group) {
+        return state().group(group).applied();
+    }
+
+    /** The newest timestamp at which every key can be read without a wait. */
     public CommitTimestamp visible() {
-        return applied.stamp();
+        return state().resolved();
+    }
+
+    /** Stores {@link #visible} as the timestamp to which a copy of the storage is restored. */
+    public void storeVisible() {
+        if (state().hasOneGroup()) {
+            return;
+        }
+        lock.lock();
+        try {
+            var batch = new Batch();
+            StoredGroups.putResolved(batch, visible());
+            storage.write(batch);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * See {@link Store#lastModified}. A range counts as changed while a commit to it can be
+     * missing.
+     */
+    public Store.LastModified lastModified(KeyRange range) {
+        Store.LastModified applied = watches.lastChange(range);
+        return () -> {
+            ReplicaState now = state();
+            // no reader has a later timestamp
+            CommitTimestamp read = now.group(RaftGroups.SYSTEM).closed();
+            return now.has(range, read) ? applied.stamp() : read.max(applied.stamp());
+        };
     }
 
     public boolean hasRoom() {
@@ -98,9 +161,9 @@ public final class Replica implements AutoCloseable {
         return tombstoneRanges;
     }
 
-    /** The newest stored value of a key, also before it is visible. */
-    public Optional<byte[]> latest(Key key) {
-        try (var newest = readers.newest()) {
+    /** The newest value of a key, for the leader of its group. */
+    public Optional<byte[]> latest(int group, Key key) {
+        try (var newest = readers.unchecked(applied(group).stamp())) {
             return newest.get(key).map(Reader.Entry::value);
         }
     }
@@ -111,14 +174,23 @@ public final class Replica implements AutoCloseable {
      * @param position of the entry in a replicated log
      * @param visible called when the entry is visible, before watches fire
      */
-    public void apply(Entry entry, LogPosition position, Runnable visible) {
-        Position before = applied;
+    public void apply(int group, Entry entry, LogPosition position, Runnable visible) {
+        lock.lock();
+        try {
+            write(group, entry, position, visible);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void write(int group, Entry entry, LogPosition position, Runnable visible) {
+        Position before = applied(group);
         if (entry.previous() != before.index()) {
             throw new IllegalStateException(
                     "entry after %d applied at %d".formatted(entry.previous(), before.index()));
         }
         CommitTimestamp stamp = entry.stamp();
-        List<LoadRecord> records = records(entry.writes());
+        List<LoadRecord> records = group == RaftGroups.SYSTEM ? records(entry.writes()) : List.of();
         List<KeyRange> loaded =
                 records.stream()
                         .filter(load -> load.published().isPresent())
@@ -128,7 +200,9 @@ public final class Replica implements AutoCloseable {
         List<Versioned> changes = withoutLoaded(entry.writes());
         tombstoneRanges.beforeWrite(changes, !loaded.isEmpty(), stamp);
         var next = new Position(before.index() + 1, stamp);
-        storage.write(batch(entry.writes(), new StoredPosition(next, position)));
+        Batch batch = batch(group, entry, new StoredPosition(next, position));
+        Optional<Position> added = addGroup(changes, batch);
+        storage.write(batch);
         loads.apply(records);
         if (loaded.isEmpty()) {
             rows.onCommit(changes);
@@ -136,9 +210,41 @@ public final class Replica implements AutoCloseable {
             rows.invalidateAll(stamp);
         }
         watches.onCommit(changes, loaded, stamp);
-        applied = next;
+        publish(group, entry, added);
         visible.run();
         watches.committed(changes, loaded);
+    }
+
+    /** The first position of the group that the changes create, if they do. */
+    private Optional<Position> addGroup(List<Versioned> changes, Batch batch) {
+        for (Versioned change : changes) {
+            if (SystemKeys.ALL_GROUPS.contains(change.key())) {
+                var first = new Position(0, change.stamp());
+                new StoredPosition(first, LogPosition.START).put(batch, state().groups());
+                StoredGroups.putResolved(batch, visible());
+                return Optional.of(first);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Makes the entry visible in one step, together with a new group or catalog. */
+    private void publish(int group, Entry entry, Optional<Position> added) {
+        Optional<CommitTimestamp> global =
+                state().hasOneGroup()
+                        ? Optional.empty()
+                        : entry.writes().stream()
+                                .filter(write -> SystemKeys.isGlobal(write.key()))
+                                .map(Versioned::stamp)
+                                .reduce(CommitTimestamp::max);
+        RangeCatalog catalog = global.isPresent() ? storedCatalog() : state().catalog();
+        progress.update(now -> {
+            ReplicaState next = now.with(group, now.group(group).after(entry));
+            if (added.isPresent()) {
+                next = next.with(next.groups(), GroupState.at(added.get()));
+            }
+            return global.isPresent() ? next.withGlobalChange(catalog, global.get()) : next;
+        });
     }
 
     private static List<LoadRecord> records(List<Versioned> writes) {
@@ -160,12 +266,16 @@ public final class Replica implements AutoCloseable {
         return writes;
     }
 
-    private static Batch batch(List<Versioned> writes, StoredPosition position) {
+    private static Batch batch(int group, Entry entry, StoredPosition position) {
         var batch = new Batch();
-        for (Versioned write : writes) {
+        for (Versioned write : entry.writes()) {
             batch.put(StorageFormat.versioned(write.key(), write.stamp()), write.value());
         }
-        position.put(batch);
+        entry.prepared()
+                .forEach(intent ->
+                        batch.put(StorageFormat.intent(group, intent.record()), intent.encode()));
+        entry.resolved().forEach(record -> batch.delete(StorageFormat.intent(group, record)));
+        position.put(batch, group);
         return batch;
     }
 
@@ -177,12 +287,12 @@ public final class Replica implements AutoCloseable {
         var probe = new Batch();
         probe.put(StorageFormat.PROBE, new byte[0]);
         storage.write(probe);
-        Position stored = StoredPosition.newest(storage::read).entry();
-        if (stored.index() > applied.index()) {
+        Position stored = StoredPosition.newest(storage::read, RaftGroups.SYSTEM).entry();
+        if (stored.index() > applied(RaftGroups.SYSTEM).index()) {
             load();
             rows.invalidateAll(stored.stamp());
             watches.committingAnything(stored.stamp());
-            applied = stored;
+            progress.update(now -> now.with(RaftGroups.SYSTEM, GroupState.at(stored)));
             watches.signalAll();
         }
     }

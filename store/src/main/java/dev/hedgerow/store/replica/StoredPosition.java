@@ -20,8 +20,8 @@ public record StoredPosition(Position entry, LogPosition log) {
     private static final int LOCAL = 2 * Long.BYTES;
 
     /** The position in a storage, or the one before the first entry. */
-    public static StoredPosition newest(Function<byte[], Optional<byte[]>> storage) {
-        Optional<byte[]> stored = storage.apply(StorageFormat.APPLIED);
+    public static StoredPosition newest(Function<byte[], Optional<byte[]>> storage, int group) {
+        Optional<byte[]> stored = storage.apply(StorageFormat.applied(group));
         if (stored.isEmpty()) {
             return new StoredPosition(new Position(0, CommitTimestamp.ZERO), LogPosition.START);
         }
@@ -32,14 +32,14 @@ public record StoredPosition(Position entry, LogPosition log) {
                 entry, local ? LogPosition.START : new LogPosition(in.getLong(), in.getLong()));
     }
 
-    void put(Batch batch) {
+    void put(Batch batch, int group) {
         boolean local = log.equals(LogPosition.START);
         ByteBuffer out = ByteBuffer.allocate(local ? LOCAL : 2 * LOCAL);
         out.putLong(entry.index()).putLong(entry.stamp().value());
         if (!local) {
             out.putLong(log.term()).putLong(log.index());
         }
-        batch.put(StorageFormat.APPLIED, out.array());
+        batch.put(StorageFormat.applied(group), out.array());
     }
 
     /** Writes the format of a new storage, and refuses one that this release cannot read. */

@@ -35,7 +35,7 @@ public final class WatchRegistry {
         return watch;
     }
 
-    public Store.LastModified lastChange(KeyRange range) {
+    Store.LastModified lastChange(KeyRange range) {
         var change = new RangeChange(range);
         announcing.lock();
         try {
@@ -51,10 +51,10 @@ public final class WatchRegistry {
     void onCommit(List<Versioned> writes, List<KeyRange> ranges, CommitTimestamp commitTimestamp) {
         announcing.lock();
         try {
-            announced = commitTimestamp;
+            announced = announced.max(commitTimestamp);
             for (RangeChange change : changes) {
                 if (change.isMetBy(writes, ranges)) {
-                    change.commitTimestamp = commitTimestamp;
+                    change.commitTimestamp = change.commitTimestamp.max(commitTimestamp);
                 }
             }
         } finally {

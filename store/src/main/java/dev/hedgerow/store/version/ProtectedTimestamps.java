@@ -85,7 +85,7 @@ public final class ProtectedTimestamps {
         return moments;
     }
 
-    static HedgerowException expired(CommitTimestamp at) {
+    public static HedgerowException expired(CommitTimestamp at) {
         return HedgerowException.of(
                 Failure.HISTORY_GONE,
                 "The state at %s is not kept any more; read a newer one, or protect timestamps that are needed for longer"

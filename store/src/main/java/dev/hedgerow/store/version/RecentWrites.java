@@ -46,6 +46,6 @@ final class RecentWrites {
 
     /** Records that there may be unknown puts up to the timestamp. */
     void forget(CommitTimestamp commitTimestamp) {
-        forgotten = commitTimestamp;
+        forgotten = forgotten.max(commitTimestamp);
     }
 }

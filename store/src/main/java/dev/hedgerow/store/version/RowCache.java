@@ -125,8 +125,13 @@ public final class RowCache {
         void onCommit(EntryLog.Versioned write) {
             lock.lock();
             try {
-                newest = write.stamp();
-                if (rows.containsKey(write.key())) {
+                newest = newest.max(write.stamp());
+                Row cached = rows.get(write.key());
+                if (cached != null && cached.since().isAfter(write.stamp())) {
+                    // the earlier owner of a range can apply its log after the next one
+                    rows.remove(write.key());
+                    bytes -= bytes(write.key(), cached);
+                } else if (cached != null) {
                     byte[] stored = write.value();
                     byte[] value =
                             StorageFormat.isDeleted(stored) ? null : StorageFormat.payload(stored);
@@ -163,7 +168,7 @@ public final class RowCache {
             try {
                 rows.clear();
                 bytes = 0;
-                newest = commitTimestamp;
+                newest = newest.max(commitTimestamp);
             } finally {
                 lock.unlock();
             }

@@ -1,8 +1,10 @@
 package dev.hedgerow.store.version;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.storage.Storage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Creates readers at a timestamp. Each prevents the collection of the versions that it can see. */
@@ -19,6 +21,7 @@ public final class StoreReaders {
     private final BulkLoadRegistry bulkLoadRegistry;
     private final Horizon horizon;
     private final Supplier<CommitTimestamp> visible;
+    private volatile Function<CommitTimestamp, GroupBarrier> barriers = _ -> GroupBarrier.NONE;
 
     public StoreReaders(
             Storage storage,
@@ -27,12 +30,21 @@ public final class StoreReaders {
             BulkLoadRegistry bulkLoadRegistry,
             Horizon horizon,
             Supplier<CommitTimestamp> visible) {
-        anywhere = new VersionedReader.Source(storage, storage::cursor, recent, Long.MAX_VALUE);
-        inMemory = new VersionedReader.Source(storage, storage::cursorInMemory, recent, AT_ONCE);
+        anywhere =
+                new VersionedReader.Source(
+                        storage, storage::cursor, recent, Long.MAX_VALUE, GroupBarrier.NONE);
+        inMemory =
+                new VersionedReader.Source(
+                        storage, storage::cursorInMemory, recent, AT_ONCE, GroupBarrier.NONE);
         this.tombstoneRanges = tombstoneRanges;
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.horizon = horizon;
         this.visible = visible;
+    }
+
+    /** Sets the barriers for readers after {@link #visible}, which only a cluster has. */
+    public void useBarriers(Function<CommitTimestamp, GroupBarrier> barriers) {
+        this.barriers = barriers;
     }
 
     public CommitTimestamp visible() {
@@ -75,11 +87,14 @@ public final class StoreReaders {
             horizon.unpin(at);
             throw e;
         }
-        return reader(anywhere, at);
+        return reader(at.isAfter(visible()) ? anywhere.with(barriers.apply(at)) : anywhere, at);
     }
 
     /** Reads at a recent timestamp, as far as the data is in memory and small. */
     public VersionedReader inMemoryAt(CommitTimestamp at) {
+        if (at.isAfter(visible())) {
+            throw new WouldBlockException();
+        }
         at(at).close();
         horizon.pin(at);
         return reader(inMemory, at);
@@ -98,6 +113,14 @@ public final class StoreReaders {
 
     /** Reads the newest versions, even those with an unknown outcome, and pins nothing. */
     public VersionedReader newest() {
-        return new VersionedReader(anywhere, bulkLoadRegistry, null, CommitTimestamp.MAX, () -> {});
+        return unchecked(CommitTimestamp.MAX);
+    }
+
+    /**
+     * Reads keys that the caller knows to be complete at the timestamp and unchanged since. It pins
+     * nothing.
+     */
+    public VersionedReader unchecked(CommitTimestamp at) {
+        return new VersionedReader(anywhere, bulkLoadRegistry, null, at, () -> {});
     }
 }

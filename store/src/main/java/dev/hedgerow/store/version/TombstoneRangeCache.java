@@ -304,7 +304,7 @@ public final class TombstoneRangeCache {
     private boolean cut(List<EntryLog.Versioned> writes, boolean loads, CommitTimestamp last) {
         lock.lock();
         try {
-            newest = last;
+            newest = newest.max(last);
             if (loads) {
                 tombstoneRanges.clear();
                 watches.clear();

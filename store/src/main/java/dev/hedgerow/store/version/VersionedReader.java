@@ -5,6 +5,7 @@ import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
@@ -36,7 +37,9 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final @Nullable TombstoneRangeCache tombstoneRanges;
     private final CommitTimestamp commitTimestamp;
     private final Runnable release;
+    private final GroupBarrier barrier;
     private Storage.@Nullable Cursor cursor;
+    private int cursorVersion;
     private long allowance;
     private boolean closed;
 
@@ -58,6 +61,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
         this.tombstoneRanges = tombstoneRanges;
         this.commitTimestamp = commitTimestamp;
         this.release = release;
+        this.barrier = source.barrier();
     }
 
     /**
@@ -67,7 +71,15 @@ public final class VersionedReader implements Reader, AutoCloseable {
      * @param allowance the maximum number of bytes to read, including skipped versions
      */
     record Source(
-            Storage storage, Supplier<Storage.Cursor> cursors, RowCache recent, long allowance) {}
+            Storage storage,
+            Supplier<Storage.Cursor> cursors,
+            RowCache recent,
+            long allowance,
+            GroupBarrier barrier) {
+        Source with(GroupBarrier other) {
+            return new Source(storage, cursors, recent, allowance, other);
+        }
+    }
 
     @Override
     public CommitTimestamp stamp() {
@@ -86,6 +98,15 @@ public final class VersionedReader implements Reader, AutoCloseable {
             cursor = cursors.get();
         }
         return cursor;
+    }
+
+    /** Drops a cursor that was opened before the {@link GroupBarrier} had this number. */
+    private void require(int version) {
+        if (version != cursorVersion && cursor != null) {
+            cursor.close();
+            cursor = null;
+        }
+        cursorVersion = version;
     }
 
     private boolean isOnEntry(Storage.Cursor at) {
@@ -115,6 +136,11 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public Optional<Entry> get(Key key) {
         checkOpen();
+        require(barrier.await(key));
+        return find(key);
+    }
+
+    private Optional<Entry> find(Key key) {
         RowCache.Row known = recent.find(key, commitTimestamp);
         if (known != null) {
             storage.check();
@@ -172,6 +198,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     public List<Entry> scan(KeyRange range, int limit, Direction direction) {
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         if (limit > 0 && !range.isEmpty()) {
+            require(barrier.await(range));
             try (var tombstoneRun =
                     new TombstoneRunDetector(tombstoneRanges, direction, commitTimestamp)) {
                 switch (direction) {
@@ -186,6 +213,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public EntryBatches blocks(KeyRange range, int bytes) {
         checkOpen();
+        var _ = barrier.await(range);
         return new BatchScan(
                 storage.sequentialCursor(), bulkLoadRegistry, commitTimestamp, range, bytes);
     }
@@ -202,6 +230,32 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 .map(StorageFormat::bound)
                 .map(middle -> List.of(range.before(middle), range.startingAt(middle)))
                 .orElse(List.of(range));
+    }
+
+    /**
+     * The changes after a position, up to the timestamp of this reader. See {@link Store#changes}.
+     */
+    public Store.ChangePage changes(KeyRange range, Store.ChangePosition after, int limit) {
+        require(barrier.await(range));
+        var page = new ChangeBuffer(after, limit);
+        Storage.Cursor at = cursor();
+        for (at.seek(StorageFormat.beforeVersions(range.from().bytes()));
+                isOnEntry(at);
+                at.next()) {
+            byte[] here = at.key();
+            if (!StorageFormat.isData(here) || StorageFormat.compareKey(here, range.to()) >= 0) {
+                break;
+            }
+            byte[] stored = value(at);
+            CommitTimestamp written = written(here, stored);
+            Key key = StorageFormat.key(here);
+            if (written != null && !written.isAfter(commitTimestamp) && range.contains(key)) {
+                page.offer(
+                        new Store.RowChange(
+                                written, key, entry(key, written, stored).map(Entry::value)));
+            }
+        }
+        return page.upTo(commitTimestamp);
     }
 
     private void ascend(
@@ -269,7 +323,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
             }
             byte[] before = null;
             if (StorageFormat.compareKey(here, range.to()) < 0) {
-                Optional<Entry> entry = get(StorageFormat.key(here));
+                Optional<Entry> entry = find(StorageFormat.key(here));
                 if (entry.isPresent()) {
                     found.add(entry.get());
                     tombstoneRun.close();

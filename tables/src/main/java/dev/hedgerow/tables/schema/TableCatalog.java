@@ -36,7 +36,7 @@ public final class TableCatalog {
     /** A table, and the commit that wrote its row. */
     public record Found(TableSchema schema, CommitTimestamp stamp) {}
 
-    static Key key(String name) {
+    public static Key key(String name) {
         return TABLES.key(TABLE, name);
     }
 

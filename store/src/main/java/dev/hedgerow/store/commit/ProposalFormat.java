@@ -1,16 +1,17 @@
-package dev.hedgerow.store.cluster;
+package dev.hedgerow.store.commit;
 
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.commit.Change;
-import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.StampedPut;
 import dev.hedgerow.store.log.EntryLog.Versioned;
+import dev.hedgerow.store.log.MessageReader;
+import dev.hedgerow.store.log.MessageWriter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 
 /** The form in which a node sends what a transaction has read and writes. */
-final class ProposalFormat {
+public final class ProposalFormat {
     private static final int PUT = 0;
     private static final int DELETE = 1;
     private static final int PUT_STAMPED = 2;
@@ -22,9 +23,15 @@ final class ProposalFormat {
     /** Before a change of a counter that has a limit. */
     private static final int LIMITED = 6;
 
+    // the phases
+    private static final int COMMIT = 0;
+    private static final int PREPARE = 1;
+    private static final int RESOLVE = 2;
+    private static final int ABORT = 3;
+
     private ProposalFormat() {}
 
-    static void write(MessageWriter out, Proposal.Reads reads, Proposal.Writes writes) {
+    public static void write(MessageWriter out, Proposal.Reads reads, Proposal.Writes writes) {
         out.stamp(reads.stamp())
                 .all(reads.keys(), MessageWriter::key)
                 .all(reads.ranges(), MessageWriter::range);
@@ -42,6 +49,25 @@ final class ProposalFormat {
                         writes.loaded(),
                         (to, row) -> to.key(row.key()).stamp(row.stamp()).bytes(row.value()))
                 .number(writes.bytes());
+        switch (writes.phase()) {
+            case Proposal.Phase.Commit _ -> out.number(COMMIT);
+            case Proposal.Phase.Prepare(Key record) -> out.number(PREPARE).key(record);
+            case Proposal.Phase.Resolve(Key record, var commit) -> {
+                out.number(commit.isPresent() ? RESOLVE : ABORT).key(record);
+                commit.ifPresent(out::stamp);
+            }
+        }
+    }
+
+    private static Proposal.Phase phase(MessageReader in) {
+        int kind = in.integer();
+        return switch (kind) {
+            case COMMIT -> Proposal.Phase.COMMIT;
+            case PREPARE -> new Proposal.Phase.Prepare(in.key());
+            case RESOLVE -> new Proposal.Phase.Resolve(in.key(), Optional.of(in.stamp()));
+            case ABORT -> new Proposal.Phase.Resolve(in.key(), Optional.empty());
+            default -> throw new IllegalArgumentException("unknown phase " + kind);
+        };
     }
 
     private static void offsets(MessageWriter out, int[] offsets) {
@@ -74,14 +100,14 @@ final class ProposalFormat {
         };
     }
 
-    static Proposal.Reads reads(MessageReader in) {
+    public static Proposal.Reads reads(MessageReader in) {
         return new Proposal.Reads(
                 in.stamp(),
                 new HashSet<>(in.all(MessageReader::key)),
                 in.all(MessageReader::range));
     }
 
-    static Proposal.Writes writes(MessageReader in) {
+    public static Proposal.Writes writes(MessageReader in) {
         var changes = new HashMap<Key, Change>();
         int count = in.integer();
         for (int i = 0; i < count; i++) {
@@ -96,7 +122,8 @@ final class ProposalFormat {
                 stamped,
                 new HashSet<>(in.all(MessageReader::key)),
                 in.all(row -> new Versioned(row.key(), row.stamp(), row.bytes())),
-                in.number());
+                in.number(),
+                phase(in));
     }
 
     private static int[] offsets(MessageReader in) {

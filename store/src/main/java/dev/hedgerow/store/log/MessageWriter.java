@@ -1,4 +1,4 @@
-package dev.hedgerow.store.cluster;
+package dev.hedgerow.store.log;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 
 /** Writes messages and log entries: numbers with 8 or 4 bytes, and bytes after their length. */
-final class MessageWriter {
+public final class MessageWriter {
     private byte[] bytes = new byte[256];
     private int size;
 
@@ -23,23 +23,23 @@ final class MessageWriter {
         return at;
     }
 
-    MessageWriter number(int value) {
+    public MessageWriter number(int value) {
         int at = room(Integer.BYTES);
         ByteBuffer.wrap(bytes).putInt(at, value);
         return this;
     }
 
-    MessageWriter number(long value) {
+    public MessageWriter number(long value) {
         int at = room(Long.BYTES);
         ByteBuffer.wrap(bytes).putLong(at, value);
         return this;
     }
 
-    MessageWriter stamp(CommitTimestamp stamp) {
+    public MessageWriter stamp(CommitTimestamp stamp) {
         return number(stamp.value());
     }
 
-    MessageWriter bytes(byte[] value) {
+    public MessageWriter bytes(byte[] value) {
         number(value.length);
         // the room first, because it can replace the array
         int at = room(value.length);
@@ -47,26 +47,26 @@ final class MessageWriter {
         return this;
     }
 
-    MessageWriter text(String value) {
+    public MessageWriter text(String value) {
         return bytes(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    MessageWriter key(Key key) {
+    public MessageWriter key(Key key) {
         return bytes(key.bytes());
     }
 
-    MessageWriter range(KeyRange range) {
+    public MessageWriter range(KeyRange range) {
         return key(range.from()).key(range.to());
     }
 
     /** Writes the number of elements, and each of them. */
-    <T> MessageWriter all(Collection<T> elements, BiConsumer<MessageWriter, T> element) {
+    public <T> MessageWriter all(Collection<T> elements, BiConsumer<MessageWriter, T> element) {
         number(elements.size());
         elements.forEach(each -> element.accept(this, each));
         return this;
     }
 
-    byte[] message() {
+    public byte[] message() {
         return Arrays.copyOf(bytes, size);
     }
 }

@@ -1,4 +1,4 @@
-package dev.hedgerow.store.cluster;
+package dev.hedgerow.store.log;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -10,44 +10,44 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Reads what a {@link MessageWriter} has written. */
-final class MessageReader {
+public final class MessageReader {
     private final ByteBuffer in;
 
-    MessageReader(byte[] message) {
+    public MessageReader(byte[] message) {
         in = ByteBuffer.wrap(message);
     }
 
-    int integer() {
+    public int integer() {
         return in.getInt();
     }
 
-    long number() {
+    public long number() {
         return in.getLong();
     }
 
-    CommitTimestamp stamp() {
+    public CommitTimestamp stamp() {
         return new CommitTimestamp(in.getLong());
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         var bytes = new byte[in.getInt()];
         in.get(bytes);
         return bytes;
     }
 
-    String text() {
+    public String text() {
         return new String(bytes(), StandardCharsets.UTF_8);
     }
 
-    Key key() {
+    public Key key() {
         return Key.wrap(bytes());
     }
 
-    KeyRange range() {
+    public KeyRange range() {
         return new KeyRange(key(), key());
     }
 
-    <T> List<T> all(Function<MessageReader, T> element) {
+    public <T> List<T> all(Function<MessageReader, T> element) {
         int count = in.getInt();
         var all = new ArrayList<T>(Math.min(count, in.remaining()));
         for (int i = 0; i < count; i++) {

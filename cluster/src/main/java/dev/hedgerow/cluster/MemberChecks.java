@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
@@ -14,11 +15,14 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Gives up the leadership while the disk of this node is full. The others could write, but only a
- * leader with room accepts writes. Without any room, the node cannot vote either, and ends.
+ * The store of a member, with periodic checks of its groups and its disk.
+ *
+ * <p>The node gives up the leadership while the disk of this node is full. The others could write,
+ * but only a leader with room accepts writes. Without any room, the node cannot vote either, and
+ * ends.
  */
-final class FullDiskCheck extends ForwardingStore {
-    private static final System.Logger LOG = System.getLogger(FullDiskCheck.class.getName());
+final class MemberChecks extends ForwardingStore {
+    private static final System.Logger LOG = System.getLogger(MemberChecks.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** How long this node waits before it asks the other members again. */
@@ -36,7 +40,7 @@ final class FullDiskCheck extends ForwardingStore {
     /**
      * @param failed called when this node cannot go on
      */
-    FullDiskCheck(
+    MemberChecks(
             Store store,
             Path data,
             MemberRequests members,
@@ -58,14 +62,32 @@ final class FullDiskCheck extends ForwardingStore {
         }
     }
 
-    /** Checks the disk until the store is closed. */
-    void run() {
+    /** Runs the checks until the store is closed. */
+    void start(Threads threads) {
+        threads.start("cluster-disk", this::checkDisk);
+        threads.start("cluster-groups", this::checkGroups);
+    }
+
+    private void checkGroups() {
+        while (!isClosed) {
+            for (int group = 1; group < members.groups().count(); group++) {
+                try {
+                    members.reconcile(group);
+                } catch (HedgerowException e) {
+                    LOG.log(Level.DEBUG, "The members of a group are checked again", e);
+                }
+            }
+            clock.sleep(INTERVAL);
+        }
+    }
+
+    private void checkDisk() {
         Deadline pause = clock.deadline(Duration.ZERO);
         while (!isClosed) {
             clock.sleep(INTERVAL);
             try {
                 boolean isLast = room(data) < ROOM_MIN;
-                if ((isLast || pause.passed(clock)) && !hasRoom() && leadership().leads()) {
+                if ((isLast || pause.passed(clock)) && !hasRoom() && members.leads()) {
                     pause = clock.deadline(BETWEEN_ATTEMPTS);
                     handOver();
                 }

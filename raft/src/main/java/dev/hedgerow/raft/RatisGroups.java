@@ -1,0 +1,132 @@
+package dev.hedgerow.raft;
+
+import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/**
+ * The Raft groups of a node. Each has a server of Ratis and a folder, and all share the
+ * connections.
+ */
+public final class RatisGroups implements RaftGroups {
+    /** A node leaves the system group last, and has to vote in it until then. */
+    private static final Duration REMOVAL_MAX = Duration.ofSeconds(30);
+
+    private final RaftGroupOptions options;
+    private final Environment environment;
+    private final LogListener listener;
+    private final List<RatisLog> logs = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param options of the system group
+     * @param listener of all groups
+     */
+    public RatisGroups(RaftGroupOptions options, Environment environment, LogListener listener) {
+        this.options = options;
+        this.environment = environment;
+        this.listener = listener;
+        logs.add(new RatisLog(options, environment, listener));
+    }
+
+    @Override
+    public RatisLog system() {
+        return logs.getFirst();
+    }
+
+    @Override
+    public PeerTransport transport() {
+        return system().transport();
+    }
+
+    /** The number of groups whose logs are started. */
+    public int count() {
+        return (int) logs.stream().takeWhile(RatisLog::isStarted).count();
+    }
+
+    /** The started log of a group; NOT_READY if this node has none. */
+    public RatisLog log(int group) {
+        if (group >= count()) {
+            throw HedgerowException.of(
+                    Failure.NOT_READY,
+                    "%s has not started group %d; try again".formatted(options.self(), group));
+        }
+        return logs.get(group);
+    }
+
+    /** One line {@code NODE HOST:PORT} for each voter. */
+    @Override
+    public byte[] configuration() {
+        return system().members().all().stream()
+                .filter(GroupMember::isVoter)
+                .map(voter -> voter.node() + " " + voter.address())
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public RatisLog open(int group, byte[] configuration) {
+        var addresses = new HashMap<InstanceId, String>();
+        new String(configuration, StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .forEach(voter -> addresses.put(new InstanceId(voter[0]), voter[1]));
+        InstanceId self = options.self();
+        boolean isFounder = addresses.containsKey(self);
+        addresses.put(self, Objects.requireNonNull(options.addresses().get(self)));
+        var id =
+                new UUID(
+                        options.group().getMostSignificantBits(),
+                        options.group().getLeastSignificantBits() + group);
+        Path folder = options.folder().resolveSibling(options.folder().getFileName() + "-" + group);
+        var log =
+                new RatisLog(
+                        new RaftGroupOptions(
+                                folder,
+                                id,
+                                self,
+                                addresses,
+                                isFounder,
+                                options.certificate(),
+                                options.keptBytes()),
+                        environment,
+                        new DataGroupListener(),
+                        system(),
+                        group);
+        logs.add(group, log);
+        return log;
+    }
+
+    /** Delays the report that a group has removed this node. */
+    private final class DataGroupListener implements LogListener {
+        @Override
+        public void outdated() {
+            listener.outdated();
+        }
+
+        @Override
+        public void failed(HedgerowException failure) {
+            if (failure.failure() == Failure.WRONG_STATE) {
+                environment.threads().start("raft-removal", () -> reportLater(failure));
+            } else {
+                listener.failed(failure);
+            }
+        }
+
+        private void reportLater(HedgerowException failure) {
+            environment.clock().sleep(REMOVAL_MAX);
+            listener.failed(failure);
+        }
+    }
+}
