@@ -86,6 +86,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${dep.errorprone}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>${dep.ratis}</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>${dep.ratis}</version></dependency>

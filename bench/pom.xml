@@ -15,6 +15,11 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>raft</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
@@ -29,7 +34,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- DuckDB is only for comparisons, so it is not in the distribution -->
+        <!-- these are only for comparisons, so they are not in the distribution -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -37,7 +42,7 @@
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <includeArtifactIds>duckdb_jdbc</includeArtifactIds>
+              <includeArtifactIds>duckdb_jdbc,ratis-grpc</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

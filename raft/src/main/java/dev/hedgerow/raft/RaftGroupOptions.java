@@ -33,7 +33,7 @@ public record RaftGroupOptions(
     }
 
     /** The port on which this node listens. */
-    int port() {
+    public int port() {
         String address = String.valueOf(addresses.get(self));
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }

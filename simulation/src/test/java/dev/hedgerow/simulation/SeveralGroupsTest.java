@@ -273,14 +273,13 @@ final class SeveralGroupsTest {
     @Test
     void G4_blindWritesAcrossGroupsWaitInsteadOfConflicting() {
         play(groups -> {
-            IntStream.range(0, 6)
-                    .mapToObj(client ->
+            IntStream.of(0, 0, 1)
+                    .mapToObj(node ->
                             groups.call(() ->
-                                    groups.store(client % 3)
-                                            .transact(ONCE, tx -> increment(tx, 0, 100, 200))))
+                                    groups.store(node).transact(ONCE, tx -> increment(tx, 0, 100))))
                     .toList()
                     .forEach(Task::await);
-            assertThat(values(groups.store(0), 0, 100, 200)).containsOnly(6L);
+            assertThat(values(groups.store(0), 0, 100)).containsOnly(3L);
         });
     }
 

@@ -36,6 +36,14 @@ public final class MemoryDisk extends DiskFaults {
             new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
     private final ConcurrentSkipListMap<byte[], byte[]> durable =
             new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+
+    /**
+     * The number of the batch that has created a key. As in RocksDB, a cursor does not see later
+     * keys.
+     */
+    private final Map<byte[], Long> created = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+
+    private final AtomicLong batches = new AtomicLong();
     private final List<Batch> unsynced = new ArrayList<>();
     private final Clock clock;
     private final AtomicInteger power = new AtomicInteger();
@@ -110,6 +118,17 @@ public final class MemoryDisk extends DiskFaults {
         if (!syncLies()) {
             unsynced.forEach(batch -> apply(batch, durable));
             unsynced.clear();
+        }
+    }
+
+    private void number(Batch batch) {
+        long number = batches.incrementAndGet();
+        for (var write : batch.writes()) {
+            if (write instanceof Batch.Delete) {
+                created.remove(write.key());
+            } else if (!live.containsKey(write.key())) {
+                created.put(write.key(), number);
+            }
         }
     }
 
@@ -232,6 +251,7 @@ public final class MemoryDisk extends DiskFaults {
                 throw HedgerowException.of(
                         Failure.INPUT_OUTPUT, "The store could not be written: the disk failed");
             }
+            number(batch);
             apply(batch, live);
             if (durability == Durability.OWN_LOG || unsynced.size() >= BUFFERED_MAX) {
                 sync();
@@ -274,6 +294,7 @@ public final class MemoryDisk extends DiskFaults {
         private final boolean inMemory;
         private Map.@Nullable Entry<byte[], byte[]> here;
         private boolean missed;
+        private final long lastBatch = batches.get();
 
         MemoryCursor(MemoryStorage storage, boolean inMemory) {
             this.storage = storage;
@@ -284,12 +305,22 @@ public final class MemoryDisk extends DiskFaults {
         public void seek(byte[] key) {
             look();
             here = missed ? null : live.ceilingEntry(key);
+            skipLater(true);
         }
 
         @Override
         public void seekBack(byte[] key) {
             look();
             here = missed ? null : live.floorEntry(key);
+            skipLater(false);
+        }
+
+        private void skipLater(boolean ascending) {
+            while (here != null
+                    && batches.get() > lastBatch
+                    && created.getOrDefault(key(), 0L) > lastBatch) {
+                here = ascending ? live.higherEntry(key()) : live.lowerEntry(key());
+            }
         }
 
         private void look() {
@@ -307,12 +338,14 @@ public final class MemoryDisk extends DiskFaults {
         public void next() {
             steps.incrementAndGet();
             here = live.higherEntry(key());
+            skipLater(true);
         }
 
         @Override
         public void previous() {
             steps.incrementAndGet();
             here = live.lowerEntry(key());
+            skipLater(false);
         }
 
         @Override

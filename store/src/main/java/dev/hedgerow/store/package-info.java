@@ -42,6 +42,9 @@
  * 00 'swept'                                          progress of garbage collection
  * 00 'probe'                                          nothing                  after a full disk
  * 00 'stretches'                                      (from, to, since, …)     tombstone ranges
+ * 00 'resolved'                                       (stamp)                  with several groups
+ * 00 'group/N/applied'                                as 'applied'             for N from 1
+ * 00 'group/N/intent/' [key of the record]            a prepared transaction   until it is resolved
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  01 value, or 00 for a deletion
  * 01 [4 B subspace][tuple] 00 01 [8 B ~load's stamp]  02 value, or 03 for a deletion, of a load
  * </pre>
@@ -58,7 +61,10 @@
  * created)}. 2 has loads, {@code (timestamp of the begin) → (timestamp of the publication or null,
  * from, to, from, to …)}. 3 has the horizon, {@code (oldest) → (timestamp)}, and the timestamps
  * that it will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections,
- * {@code (name, key) → (timestamp)} and {@code (moment, timestamp, key) → ()}.
+ * {@code (name, key) → (timestamp)} and {@code (moment, timestamp, key) → ()}. 5 has {@code
+ * (catalog) → (end, group, generation, …)}, {@code (group, number) → first voters} and {@code
+ * (timestamp bound) → (timestamp)}. 6 has transaction records, {@code (group, read timestamp,
+ * random, random) → nothing}.
  */
 @NullMarked
 package dev.hedgerow.store;

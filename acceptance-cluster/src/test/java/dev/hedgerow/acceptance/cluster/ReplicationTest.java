@@ -75,6 +75,10 @@ class ReplicationTest {
             var _ = client(i).graphs().create("towns" + i, "node Town { code: String @key }");
             write(client((i + 1) % 3).graph("towns" + i), "before");
         }
+        PackagedCommand.Result moved =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(node(1), "cluster", "move", "--graph", "towns0", "--group", "1");
+        assertThat(moved.out()).as(moved.err()).containsPattern("1 +graph towns0");
         PackagedCommand.Result verified =
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(node(1), "cluster", "verify");

@@ -1,5 +1,6 @@
 package dev.hedgerow.bench.cluster;
 
+import dev.hedgerow.api.Cluster;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
 import dev.hedgerow.bench.HttpLoad;
@@ -68,9 +69,33 @@ public final class ClusterBench implements Benchmark {
             node.start();
             cluster.start();
             idle(cluster, report);
-            puts(cluster.nodes(), report);
+            PutLoad load = putLoad(cluster.nodes());
+            puts(load, WARMING, cluster.nodes(), report);
             commits(List.of(node), cluster.nodes(), report);
+            withThreeGroups(cluster, load, report);
         }
+    }
+
+    private void withThreeGroups(PackagedCluster cluster, PutLoad load, Report report)
+            throws IOException, InterruptedException {
+        var members = cluster.client(0, PATIENCE).cluster();
+        var _ = members.move(Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
+        var _ = members.move(Cluster.Move.ofGraph(GRAPH, 2));
+        report.line("with the table in group 1 and the graph in group 2:");
+        puts(load, IDLE, cluster.nodes(), report);
+        HttpLoad _ = commits(cluster.nodes(), CONNECTIONS, IDLE);
+        for (int writers : WRITERS) {
+            report.line(
+                    "graph commits, %d writers: cluster %s",
+                    writers, commits(cluster.nodes(), writers, MEASURED));
+        }
+        idle(cluster, report);
+    }
+
+    private static long entries(PackagedCluster cluster) {
+        return cluster.client(0, PATIENCE).cluster().ranges().groups().stream()
+                .mapToLong(Cluster.Group::committed)
+                .sum();
     }
 
     private static long processorNanos(List<PackagedNode> nodes) {
@@ -82,14 +107,13 @@ public final class ClusterBench implements Benchmark {
 
     private static void idle(PackagedCluster cluster, Report report) throws IOException {
         report.doing("an idle cluster");
-        var members = cluster.client(0, PATIENCE).cluster();
-        long entries = members.ranges().groups().getFirst().committed();
+        long entries = entries(cluster);
         ENVIRONMENT.clock().sleep(SETTLING);
         List<PackagedNode> nodes = cluster.nodes();
         long before = processorNanos(nodes);
         ENVIRONMENT.clock().sleep(IDLE);
         double share = 100.0 * (processorNanos(nodes) - before) / IDLE.toNanos() / nodes.size();
-        entries = members.ranges().groups().getFirst().committed() - entries;
+        entries = entries(cluster) - entries;
         long most = 0;
         for (PackagedNode node : nodes) {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));
@@ -99,16 +123,21 @@ public final class ClusterBench implements Benchmark {
                 share, most, 60.0 * entries / SETTLING.plus(IDLE).toSeconds());
     }
 
-    private static void puts(List<PackagedNode> nodes, Report report) throws InterruptedException {
-        report.doing("PutItem at all nodes");
+    private static PutLoad putLoad(List<PackagedNode> nodes) throws InterruptedException {
         var requested =
                 new AccessKeys.CreateRequest(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
         var key = nodes.getFirst().client(PATIENCE).keys().create(requested);
         List<URI> urls =
                 nodes.stream().map(node -> URI.create(node.dynamodb().orElseThrow())).toList();
-        var load = new PutLoad(urls, key);
-        double _ = load.run(CONNECTIONS, WARMING);
+        return new PutLoad(urls, key);
+    }
+
+    private static void puts(
+            PutLoad load, Duration warming, List<PackagedNode> nodes, Report report)
+            throws InterruptedException {
+        report.doing("PutItem at all nodes");
+        double _ = load.run(CONNECTIONS, warming);
         var rates = new double[ROUNDS];
         var micros = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {

@@ -32,6 +32,10 @@ public final class FailoverBench implements Benchmark {
     private static final String SCHEMA = "node Town { code: I64 @key }";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration CALM = Duration.ofSeconds(3);
+
+    /** Longer than a full garbage collection of a node. */
+    private static final Duration PAUSE = Duration.ofMillis(400);
+
     private static final int ROUNDS = 10;
     private static final int WRITERS = 3;
 
@@ -60,8 +64,16 @@ public final class FailoverBench implements Benchmark {
             cluster.start();
             var _ = cluster.client(0, PATIENCE).graphs().create(GRAPH, SCHEMA);
             report.line(
+                    "without a write after a planned transfer, in new processes: %s",
+                    rounds(cluster, this::transfer));
+            report.line(
                     "without a write after a planned transfer: %s",
                     rounds(cluster, this::transfer));
+            long term = term(cluster);
+            String paused = rounds(cluster, this::pause);
+            report.line(
+                    "without a write during a full garbage collection and a pause of %d ms: %s; %d elections",
+                    PAUSE.toMillis(), paused, term(cluster) - term);
             report.line("without a write after kill -9: %s", rounds(cluster, this::kill));
             report.line("without a write after SIGSTOP: %s", rounds(cluster, this::stop));
         }
@@ -105,6 +117,25 @@ public final class FailoverBench implements Benchmark {
         }
     }
 
+    private static long term(PackagedCluster cluster) {
+        return cluster.client(0, PATIENCE).cluster().ranges().groups().getFirst().term();
+    }
+
+    /** The leader must keep its term. */
+    private void pause(PackagedCluster cluster, int leader)
+            throws IOException, InterruptedException {
+        PackagedNode node = cluster.nodes().get(leader);
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        if (new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run").start().waitFor() != 0) {
+            throw new IOException("jcmd could not start a garbage collection");
+        }
+        clock.sleep(PAUSE);
+        node.pause();
+        clock.sleep(PAUSE);
+        node.resume();
+        clock.sleep(PAUSE);
+    }
+
     private void kill(PackagedCluster cluster, int leader) {
         PackagedNode node = cluster.nodes().get(leader);
         node.kill();
@@ -112,19 +143,12 @@ public final class FailoverBench implements Benchmark {
         node.start();
     }
 
-    private void stop(PackagedCluster cluster, int leader)
-            throws IOException, InterruptedException {
-        String pid = Long.toString(cluster.nodes().get(leader).pid());
-        signal("-STOP", pid);
+    private void stop(PackagedCluster cluster, int leader) {
+        PackagedNode node = cluster.nodes().get(leader);
+        node.pause();
         clock.sleep(CALM.multipliedBy(2));
-        signal("-CONT", pid);
+        node.resume();
         clock.sleep(CALM);
-    }
-
-    private static void signal(String signal, String pid) throws IOException, InterruptedException {
-        if (new ProcessBuilder("kill", signal, pid).start().waitFor() != 0) {
-            throw new IOException("%s could not be sent to %s".formatted(signal, pid));
-        }
     }
 
     private void transfer(PackagedCluster cluster, int leader) {

@@ -9,16 +9,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Measures the replicated store without the layers above it: commits next to one node and next to
- * Apache Ratis with an entry for each write, and linearizable reads. The targets take turns.
+ * Apache Ratis with an entry for each write, on gRPC and on Hedgerow's transport, and linearizable
+ * reads. The targets take turns.
  */
 public final class GroupBench implements Benchmark {
     private static final int ROUNDS = 5;
     private static final long MILLIS = 2_000;
     private static final int WARMING_CLIENTS = 128;
-    private static final long WARMING_MILLIS = 15_000;
+    private static final long WARMING_MILLIS = 30_000;
     private static final List<Integer> CLIENTS = List.of(1, 16, 128, 512);
     private static final int READS = 200_000;
 
@@ -36,38 +38,55 @@ public final class GroupBench implements Benchmark {
     public void run(Path folder, Report report) throws Exception {
         try (var one = new MemberGroup(Kind.ONE_NODE, folder);
                 var cluster = new MemberGroup(Kind.CLUSTER, folder);
-                var ratis = new MemberGroup(Kind.RATIS, folder)) {
-            for (MemberGroup group : List.of(one, cluster, ratis)) {
+                var ratis = new MemberGroup(Kind.RATIS, folder);
+                var log = new MemberGroup(Kind.LOG, folder)) {
+            for (MemberGroup group : List.of(one, cluster, ratis, log)) {
                 Result _ = group.write(WARMING_CLIENTS, WARMING_MILLIS);
+                // many clients share few entries, so the code for an entry is compiled only now
+                Result _ = group.write(1, WARMING_MILLIS);
             }
             for (int clients : CLIENTS) {
-                writes(one, cluster, ratis, clients, report);
+                writes(one, cluster, ratis, log, clients, report);
             }
             reads(one, cluster, report);
         }
     }
 
     private static void writes(
-            MemberGroup one, MemberGroup cluster, MemberGroup ratis, int clients, Report report)
+            MemberGroup one,
+            MemberGroup cluster,
+            MemberGroup ratis,
+            MemberGroup log,
+            int clients,
+            Report report)
             throws Exception {
         var ofOne = new ArrayList<Result>();
         var ofCluster = new ArrayList<Result>();
         var ofRatis = new ArrayList<Result>();
+        var ofLog = new ArrayList<Result>();
         for (int round = 0; round < ROUNDS; round++) {
             ofOne.add(one.write(clients, MILLIS));
             ofCluster.add(cluster.write(clients, MILLIS));
             ofRatis.add(ratis.write(clients, MILLIS));
+            ofLog.add(log.write(clients, MILLIS));
         }
         Result replicated = median(ofCluster);
-        Result plain = median(ofRatis);
+
         report.line("%d clients, one node: %s", clients, median(ofOne));
-        report.line("%d clients, Ratis with an entry for each write: %s", clients, plain);
+        report.line("%d clients, cluster: %s", clients, replicated);
+        report.line("%d clients, plain Ratis: %s", clients, compare(median(ofRatis), replicated));
         report.line(
-                "%d clients, cluster: %s, %.1fx Ratis, latency %.2fx",
-                clients,
-                replicated,
-                replicated.perSecond() / plain.perSecond(),
-                replicated.median() / plain.median());
+                "%d clients, Ratis on our transport: %s",
+                clients, compare(median(ofLog), replicated));
+    }
+
+    private static String compare(Result baseline, Result cluster) {
+        return String.format(
+                Locale.ROOT,
+                "%s; the cluster has %.1fx its rate, %.2fx its latency",
+                baseline,
+                cluster.perSecond() / baseline.perSecond(),
+                cluster.median() / baseline.median());
     }
 
     private static Result median(List<Result> results) {

@@ -29,7 +29,10 @@ final class MemberGroup implements AutoCloseable {
         /** The store on three nodes. */
         CLUSTER(3),
         /** Apache Ratis on three nodes, with an entry for each write. */
-        RATIS(3);
+        RATIS(3),
+
+        /** The same with Hedgerow's transport instead of gRPC. */
+        LOG(3);
 
         private final int size;
 

@@ -39,7 +39,8 @@ final class MemberMain {
                             case CLUSTER ->
                                     WriteTarget.OfStore.member(
                                             rows, MemberOptions.read(folder, number));
-                            case RATIS ->
+                            case RATIS -> new PlainRatis(rows, MemberOptions.read(folder, number));
+                            case LOG ->
                                     new WriteTarget.OfLog(rows, MemberOptions.read(folder, number));
                         };
                 var in =
@@ -70,7 +71,7 @@ final class MemberMain {
                         Environment.system().clock().sleep(pause);
                     }
                     long begin = System.nanoTime();
-                    target.read(i % Math.max(1, ROWS.get()));
+                    ((WriteTarget.OfStore) target).read(i % Math.max(1, ROWS.get()));
                     nanos[i] = System.nanoTime() - begin;
                 }
                 yield answer(0, new LatencySamples(nanos));

@@ -17,22 +17,16 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteOptions;
 
-/** Durable writes of 200 bytes, and reads of them. */
-sealed interface WriteTarget extends AutoCloseable {
+/** Durable writes of 200 bytes. */
+interface WriteTarget extends AutoCloseable {
     int VALUE_BYTES = 200;
 
     /** Whether this process decides on writes. */
     boolean leads();
 
     void write(long row);
-
-    /** A linearizable read. */
-    void read(long row);
 
     @Override
     void close();
@@ -71,8 +65,8 @@ sealed interface WriteTarget extends AutoCloseable {
             });
         }
 
-        @Override
-        public void read(long row) {
+        /** A linearizable read. */
+        void read(long row) {
             try (var now = store.snapshot()) {
                 var _ = now.get(SPACE.key("write", row));
             }
@@ -84,17 +78,14 @@ sealed interface WriteTarget extends AutoCloseable {
         }
     }
 
-    /** Apache Ratis with one entry for each write, over a RocksDB without its own log. */
+    /** Hedgerow's log, which is Ratis with our transport, with one entry for each write. */
     final class OfLog implements WriteTarget, StateMachine {
-        private final RocksDB rows;
-        private final WriteOptions options;
+        private final BaselineRows rows;
         private final ReplicatedLog log;
         private volatile long term;
 
         OfLog(Path folder, RaftGroupOptions group) throws RocksDBException {
-            RocksDB.loadLibrary();
-            options = new WriteOptions().setDisableWAL(true);
-            rows = RocksDB.open(new Options().setCreateIfMissing(true), folder.toString());
+            rows = new BaselineRows(folder);
             log = new RatisLog(group, Environment.system(), LogListener.NONE);
             log.start(this);
         }
@@ -106,15 +97,9 @@ sealed interface WriteTarget extends AutoCloseable {
 
         @Override
         public void write(long row) {
-            byte[] entry = ByteBuffer.allocate(Long.BYTES + VALUE_BYTES).putLong(row).array();
-            if (log.append(term, entry) != ReplicatedLog.Outcome.APPLIED) {
+            if (log.append(term, BaselineRows.entry(row)) != ReplicatedLog.Outcome.APPLIED) {
                 throw new IllegalStateException("the leader has changed");
             }
-        }
-
-        @Override
-        public void read(long row) {
-            throw new UnsupportedOperationException("reads need the lease of the store");
         }
 
         /** Only what is applied before a restart counts, and there is none. */
@@ -125,15 +110,7 @@ sealed interface WriteTarget extends AutoCloseable {
 
         @Override
         public void apply(LogPosition position, byte[] entry) {
-            var bytes = ByteBuffer.wrap(entry);
-            var key = new byte[Long.BYTES];
-            var value = new byte[bytes.remaining() - key.length];
-            bytes.get(key).get(value);
-            try {
-                rows.put(options, key, value);
-            } catch (RocksDBException e) {
-                throw new IllegalStateException(e);
-            }
+            rows.apply(ByteBuffer.wrap(entry));
         }
 
         @Override
@@ -157,7 +134,7 @@ sealed interface WriteTarget extends AutoCloseable {
         @Override
         public void close() {
             log.close();
-            options.close();
+
             rows.close();
         }
     }

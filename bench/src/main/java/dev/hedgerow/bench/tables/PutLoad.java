@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 
 /** PutItem requests to all nodes of a cluster at once. */
 public final class PutLoad {
+    /** The table that gets the items. */
+    public static final String TABLE = "single";
+
     private static final Environment ENVIRONMENT = Environment.system();
 
     /** How long a new table needs until every node accepts writes to it. */

@@ -9,6 +9,7 @@ import dev.hedgerow.store.log.MessageReader;
 import dev.hedgerow.store.log.MessageWriter;
 import dev.hedgerow.store.log.TransactionId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The form of an entry in the replicated log. */
 final class EntryFormat {
@@ -20,10 +21,17 @@ final class EntryFormat {
     /** In place of the format: the leader of the entry's term has released its lease. */
     private static final int RELEASE = 0;
 
+    /** About what a write or a commit needs in addition to its key and value. */
+    private static final int OVERHEAD = 32;
+
     private EntryFormat() {}
 
     static byte[] write(Entry entry) {
-        return new MessageWriter()
+        int bytes = OVERHEAD * (4 + entry.transactions().size());
+        for (Versioned write : entry.writes()) {
+            bytes += OVERHEAD + write.key().bytes().length + write.value().length;
+        }
+        return new MessageWriter(bytes)
                 .number(FORMAT)
                 .number(entry.previous())
                 .stamp(entry.stamp())
@@ -31,11 +39,7 @@ final class EntryFormat {
                         entry.writes(),
                         (out, write) ->
                                 out.key(write.key()).stamp(write.stamp()).bytes(write.value()))
-                .all(
-                        entry.transactions(),
-                        (out, commit) -> {
-                            var _ = transaction(out, commit.transaction()).stamp(commit.stamp());
-                        })
+                .all(entry.transactions(), new Commits()::write)
                 .all(entry.prepared(), (out, intent) -> out.bytes(intent.encode()))
                 .all(entry.resolved(), MessageWriter::key)
                 .message();
@@ -60,18 +64,36 @@ final class EntryFormat {
                 in.number(),
                 in.stamp(),
                 in.all(each -> new Versioned(each.key(), each.stamp(), each.bytes())),
-                in.all(each -> new RemoteCommit(transaction(each), each.stamp())),
+                in.all(new Commits()::read),
                 format == FORMAT_MIN ? List.of() : in.all(each -> Intent.decode(each.bytes())),
                 format == FORMAT_MIN ? List.of() : in.all(MessageReader::key));
     }
 
-    static MessageWriter transaction(MessageWriter out, TransactionId transaction) {
-        return out.text(transaction.node().value())
-                .number(transaction.session())
-                .number(transaction.number());
-    }
+    /**
+     * The commits of one entry. An empty name stands for the node and the session of the commit
+     * before.
+     */
+    private static final class Commits {
+        private @Nullable TransactionId last;
 
-    static TransactionId transaction(MessageReader in) {
-        return new TransactionId(new InstanceId(in.text()), in.number(), in.number());
+        void write(MessageWriter out, RemoteCommit commit) {
+            TransactionId id = commit.transaction();
+            if (last != null && last.session() == id.session() && last.node().equals(id.node())) {
+                out.text("");
+            } else {
+                out.text(id.node().value()).number(id.session());
+            }
+            out.number(id.number()).stamp(commit.stamp());
+            last = id;
+        }
+
+        RemoteCommit read(MessageReader in) {
+            String node = in.text();
+            last =
+                    last != null && node.isEmpty()
+                            ? new TransactionId(last.node(), last.session(), in.number())
+                            : new TransactionId(new InstanceId(node), in.number(), in.number());
+            return new RemoteCommit(last, in.stamp());
+        }
     }
 }

@@ -14,6 +14,11 @@ import java.util.TreeMap;
 final class ConflictWindow {
     private static final int RANGES_MAX = 1_024;
 
+    /** So many writes become a segment. */
+    private static final int SEGMENT_WRITES = 4_096;
+
+    private static final int SEGMENTS_MAX = 256;
+
     private record Written(Key key, long stamp) {}
 
     private record WrittenRange(KeyRange range, long stamp) {}
@@ -21,7 +26,9 @@ final class ConflictWindow {
     private final TreeMap<Key, Long> newest = new TreeMap<>();
     private final ArrayDeque<Written> order = new ArrayDeque<>();
     private final ArrayDeque<WrittenRange> ranges = new ArrayDeque<>();
+    private final ArrayDeque<WindowSegment> segments = new ArrayDeque<>();
     private final int keysMax;
+    private int keysInSegments;
     private long begins;
 
     /** Creates a window that does not know writes up to {@code start}. */
@@ -50,6 +57,12 @@ final class ConflictWindow {
                 if (entry.getValue() > read) {
                     return Optional.of(new Proposal.Verdict.Conflicted(entry.getKey()));
                 }
+            }
+        }
+        for (WindowSegment segment : segments) {
+            Key key = segment.conflict(proposal.reads);
+            if (key != null) {
+                return Optional.of(new Proposal.Verdict.Conflicted(key));
             }
         }
         return inRange(proposal.reads, read);
@@ -81,9 +94,24 @@ final class ConflictWindow {
     void wrote(Key key, CommitTimestamp commitTimestamp) {
         newest.put(key, commitTimestamp.value());
         order.add(new Written(key, commitTimestamp.value()));
-        while (order.size() > keysMax) {
-            forget(order.remove());
+        if (order.size() == SEGMENT_WRITES) {
+            segments.add(new WindowSegment(newest));
+            keysInSegments += newest.size();
+            newest.clear();
+            order.clear();
         }
+        while (keysInSegments + order.size() > keysMax || segments.size() > SEGMENTS_MAX) {
+            if (segments.isEmpty()) {
+                forget(order.remove());
+            } else {
+                forget(segments.remove());
+            }
+        }
+    }
+
+    private void forget(WindowSegment oldest) {
+        keysInSegments -= oldest.size();
+        begins = Math.max(begins, oldest.newest());
     }
 
     private void forget(Written oldest) {
@@ -94,6 +122,9 @@ final class ConflictWindow {
     /** Forgets writes up to a timestamp, because no older transaction can still commit. */
     void forget(CommitTimestamp upTo) {
         long last = upTo.value();
+        while (!segments.isEmpty() && segments.element().newest() <= last) {
+            forget(segments.remove());
+        }
         while (!order.isEmpty() && order.element().stamp() <= last) {
             forget(order.remove());
         }
@@ -104,6 +135,6 @@ final class ConflictWindow {
 
     /** The number of recorded keys. */
     int keys() {
-        return newest.size();
+        return newest.size() + keysInSegments;
     }
 }

@@ -32,7 +32,11 @@ public final class EntryBuilder {
     private final List<Intent> prepared = new ArrayList<>();
     private final Set<Key> resolved = new LinkedHashSet<>();
     private final List<Versioned> writes = new ArrayList<>();
+
+    /** The first writes by their keys. Only counters need it, so it is filled on demand. */
     private final Map<Key, byte[]> written = new HashMap<>();
+
+    private int indexed;
     private final List<RemoteCommit> transactions = new ArrayList<>();
 
     EntryBuilder(Replica replica, int group, LoadClaims claims, ConflictWindow window) {
@@ -127,7 +131,7 @@ public final class EntryBuilder {
             NavigableMap<Key, byte[]> decided, Set<Key> conflicts, CommitTimestamp stamp) {
         decided.forEach((key, value) -> {
             writes.add(new Versioned(key, stamp, value));
-            written.put(key, value);
+
             window.wrote(key, stamp);
         });
         conflicts.forEach(key -> window.wrote(key, stamp));
@@ -179,6 +183,12 @@ public final class EntryBuilder {
     }
 
     private @Nullable Long current(Key key) {
+        for (; indexed < writes.size(); indexed++) {
+            Versioned write = writes.get(indexed);
+            if (!StorageFormat.isLoaded(write.value())) {
+                written.put(write.key(), write.value());
+            }
+        }
         byte[] inEntry = written.get(key);
         byte[] value =
                 inEntry == null

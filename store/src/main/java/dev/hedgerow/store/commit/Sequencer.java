@@ -37,11 +37,6 @@ public final class Sequencer {
     private static final long BATCH_BYTES_MAX = 16L << 20;
     private static final int WINDOW_KEYS_MAX = 500_000;
 
-    /** After an entry with as many transactions, more are likely to arrive soon. */
-    private static final int BUSY_MIN = 4;
-
-    private static final Duration LINGER_STEP = Duration.ofMillis(1);
-
     /** How often the transactions that wait for locks are checked while nothing arrives. */
     private static final Duration LOCKS_CHECKED = Duration.ofMillis(20);
 
@@ -56,10 +51,9 @@ public final class Sequencer {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final ContendedKeys contended;
     private final LockQueue locks;
+    private final Linger linger;
     private ConflictWindow window;
     private LoadClaims claims;
-
-    private boolean isBusy;
 
     /** Whether the last round has decided anything, which can have freed locks. */
     private boolean hasDecided;
@@ -75,6 +69,7 @@ public final class Sequencer {
         this.oldest = oldest;
         this.environment = environment;
         contended = new ContendedKeys(environment.clock());
+        linger = new Linger(queue, environment.clock());
         locks = new LockQueue(log.group(), environment.clock());
         window = new ConflictWindow(log.applied().stamp(), WINDOW_KEYS_MAX);
         claims = claims();
@@ -106,6 +101,7 @@ public final class Sequencer {
                                             .formatted(QUEUE_MAX))));
             return;
         }
+        linger.signal();
         // the loop may have ended between the check and the offer
         if (ended.getCount() == 0) {
             refuseQueued();
@@ -135,15 +131,12 @@ public final class Sequencer {
         var batch = new Batch();
         boolean goesOn = fill(batch, first());
         Deadline end = environment.clock().deadline(log.linger());
-        while (goesOn && isBusy && !batch.isFull() && !end.passed(environment.clock())) {
-            int size = batch.proposals.size();
-            environment.clock().sleep(LINGER_STEP);
+        while (goesOn
+                && !batch.isFull()
+                && !end.passed(environment.clock())
+                && linger.awaitMore(batch.proposals.size())) {
             goesOn = fill(batch, queue.poll());
-            if (batch.proposals.size() == size) {
-                break;
-            }
         }
-        isBusy = batch.proposals.size() >= BUSY_MIN;
         commit(batch.proposals);
         return goesOn;
     }
@@ -256,6 +249,7 @@ public final class Sequencer {
         log.propose(
                 entry.build(before.index(), stamps.getLast()),
                 () -> {
+                    linger.count(batch.size());
                     for (int i = 0; i < accepted.size(); i++) {
                         accepted.get(i).decide(new Proposal.Verdict.Accepted(stamps.get(i)));
                     }

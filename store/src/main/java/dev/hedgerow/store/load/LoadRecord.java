@@ -63,7 +63,7 @@ public record LoadRecord(
 
     /** The record that a stored value of a key is, if it is one. */
     public static Optional<LoadRecord> of(Key key, byte[] stored, boolean ofStorage) {
-        if (!ALL.contains(key)) {
+        if (key.subspace() != LOADS.number()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -74,10 +74,10 @@ public record LoadRecord(
 
     /** The records among the changes of a transaction. */
     static List<LoadRecord> among(SortedMap<Key, byte[]> stored) {
-        SortedMap<Key, byte[]> records = stored.subMap(ALL.from(), ALL.to());
-        if (records.isEmpty()) {
+        if (stored.isEmpty() || stored.firstKey().subspace() > LOADS.number()) {
             return List.of();
         }
+        SortedMap<Key, byte[]> records = stored.subMap(ALL.from(), ALL.to());
         var found = new ArrayList<LoadRecord>();
         for (Map.Entry<Key, byte[]> each : records.entrySet()) {
             of(each.getKey(), each.getValue(), true).ifPresent(found::add);

@@ -11,8 +11,19 @@ import java.util.function.BiConsumer;
 
 /** Writes messages and log entries: numbers with 8 or 4 bytes, and bytes after their length. */
 public final class MessageWriter {
-    private byte[] bytes = new byte[256];
+    private byte[] bytes;
     private int size;
+
+    public MessageWriter() {
+        this(256);
+    }
+
+    /**
+     * @param capacity the expected size in bytes
+     */
+    public MessageWriter(int capacity) {
+        bytes = new byte[capacity];
+    }
 
     private int room(int more) {
         if (size + more > bytes.length) {

@@ -9,6 +9,9 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class ConflictWindowTest {
@@ -85,5 +88,41 @@ final class ConflictWindowTest {
         }
         assertThat(conflicts(window, 9, SPACE.key("a", 1))).as("forgotten").isTrue();
         assertThat(conflicts(window, 3_000, SPACE.key("a", 1))).isFalse();
+    }
+
+    @Test
+    void K6_segmentsHaveTheSameConflictsAsAListOfAllWrites() {
+        long seed = Long.getLong("seed", 16);
+        System.out.println("seed " + seed);
+        var random = new SplittableRandom(seed);
+        var window = new ConflictWindow(CommitTimestamp.ZERO, 20_000);
+        var written = new long[50_000];
+        for (int stamp = 1; stamp <= 40_000; stamp++) {
+            int row = random.nextInt(written.length);
+            written[row] = stamp;
+            window.wrote(SPACE.key(row), new CommitTimestamp(stamp));
+            long read = Math.max(0, stamp - random.nextInt(15_000));
+            int from = random.nextInt(written.length - 2);
+            assertThat(conflicts(window, read, SPACE.key(from))).isEqualTo(written[from] > read);
+            assertThat(conflicts(window, read, new KeyRange(SPACE.key(from), SPACE.key(from + 2))))
+                    .isEqualTo(Math.max(written[from], written[from + 1]) > read);
+        }
+        Set<Key> many =
+                IntStream.range(0, written.length)
+                        .filter(row -> written[row] <= 30_000)
+                        .mapToObj(SPACE::key)
+                        .collect(Collectors.toSet());
+        assertThat(
+                        conflicts(
+                                window,
+                                new Proposal.Reads(new CommitTimestamp(30_000), many, List.of())))
+                .isFalse();
+        assertThat(
+                        conflicts(
+                                window,
+                                new Proposal.Reads(new CommitTimestamp(29_000), many, List.of())))
+                .isTrue();
+        assertThat(window.keys()).isLessThanOrEqualTo(20_000);
+        assertThat(conflicts(window, 10_000, SPACE.key("unknown"))).isTrue();
     }
 }
