@@ -19,6 +19,9 @@ final class RatisSettings {
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("8MB");
     private static final SizeInBytes CACHE = SizeInBytes.valueOf("16MB");
 
+    /** Each term begins a segment, and the first entry waits until so many zeros are synced. */
+    private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("256KB");
+
     /** After so many entries the log drops what it does not need any more. */
     private static final int TRUNCATE_ENTRIES = 64;
 
@@ -81,7 +84,7 @@ final class RatisSettings {
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, WRITE_BUFFER);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
-        RaftServerConfigKeys.Log.setPreallocatedSize(properties, WRITE_BUFFER);
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, CACHE);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);

@@ -68,7 +68,7 @@ final class ThreeGroups {
             store(0).move(List.of(rows(100 * group, 100 * group + 100)), group);
             lead(group, group);
         }
-        // each node has its sessions, which cost an entry
+        // each node begins its sessions
         stores.forEach(store -> increment(store, 99, 199, 299));
         sleep(2_000);
     }

@@ -36,6 +36,9 @@ public final class FailoverBench implements Benchmark {
     /** Longer than a full garbage collection of a node. */
     private static final Duration PAUSE = Duration.ofMillis(400);
 
+    /** Of each round. The compilers of three new processes take most of two processors. */
+    private static final Duration WARMING = Duration.ofSeconds(12);
+
     private static final int ROUNDS = 10;
     private static final int WRITERS = 3;
 
@@ -66,6 +69,17 @@ public final class FailoverBench implements Benchmark {
             report.line(
                     "without a write after a planned transfer, in new processes: %s",
                     rounds(cluster, this::transfer));
+            report.doing("writing until the nodes have compiled their code");
+            var _ =
+                    rounds(
+                            cluster,
+                            (nodes, leader) -> {
+                                transfer(nodes, leader);
+                                clock.sleep(WARMING);
+                            });
+            report.line(
+                    "without a write and without a fault: %s",
+                    rounds(cluster, (_, _) -> clock.sleep(CALM)));
             report.line(
                     "without a write after a planned transfer: %s",
                     rounds(cluster, this::transfer));

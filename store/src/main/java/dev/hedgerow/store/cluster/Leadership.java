@@ -173,15 +173,23 @@ final class Leadership implements Leader {
         if (!lease.isReady(term)) {
             return new SessionStart.NoLeader();
         }
+        LeaderSession newest;
         lock.lock();
         try {
-            LeaderSession newest = sessions.get(node);
+            newest = sessions.get(node);
             if (newest != null && newest.number() >= session) {
                 return new SessionStart.Outdated(newest.number());
             }
             sessions.put(node, new LeaderSession(session));
         } finally {
             lock.unlock();
+        }
+        if (newest == null) {
+            // its earlier sessions had other leaders, and the lease shows that these were earlier
+            // ones
+            return confirmed(CommitTimestamp.ZERO)
+                    .<SessionStart>map(applied -> new SessionStart.Begun(applied.index()))
+                    .orElseGet(SessionStart.NoLeader::new);
         }
         // earlier transactions of the node are before this one in the queue
         var verdict = new CompletableFuture<Verdict>();
