@@ -108,6 +108,15 @@ final class MutantsTest {
     }
 
     @Test
+    void transactionsOfOneNodeWithoutTurnsAreNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.commit.TransactionRunner", "ticket.recordConflict(key);", ""),
+                ReplicatedTransactionsTest.class,
+                "clientsOfOneFollowerTakeTurnsAtARow",
+                "each of 6 attempts");
+    }
+
+    @Test
     void contendedKeyWithoutTurnsIsNoticed() throws Exception {
         assertFails(
                 new Mutant("store.commit.ContendedKeys", "return other < own", "return false"),

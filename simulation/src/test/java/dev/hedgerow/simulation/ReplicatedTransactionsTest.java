@@ -16,8 +16,11 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.WouldBlockException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -88,6 +91,79 @@ final class ReplicatedTransactionsTest {
             }
             isDone.set(true);
             writer.await();
+        });
+    }
+
+    @Test
+    void clientsOfOneFollowerTakeTurnsAtARow() {
+        play(nodes -> {
+            Store follower = nodes.follower();
+            var clients = new ArrayList<Task<?>>();
+            for (int i = 0; i < 12; i++) {
+                int client = i;
+                clients.add(
+                        Task.start(
+                                nodes.environment.threads(),
+                                "client",
+                                () -> incrementTenTimes(follower, client)));
+            }
+            clients.forEach(Task::await);
+            long next = follower.transact(tx -> increment(tx, "hot"));
+            assertThat(next).isEqualTo(121);
+        });
+    }
+
+    /** Clients differ in how their transactions begin. None needs more than a few attempts. */
+    private static void incrementTenTimes(Store store, int client) {
+        TransactionOptions few = TransactionOptions.DEFAULT.withAttempts(6);
+        for (int i = 0; i < 10; i++) {
+            if (client % 3 != 0 || !incrementsAsync(store)) {
+                var _ =
+                        store.transact(
+                                client % 3 == 1 ? few : few.withCheckedReads(),
+                                tx -> increment(tx, "hot"));
+            }
+        }
+    }
+
+    private static boolean incrementsAsync(Store store) {
+        var outcome = new CompletableFuture<Store.AsyncOutcome<Long>>();
+        try {
+            store.transactAsync(tx -> increment(tx, "hot"), outcome::complete);
+        } catch (WouldBlockException _) {
+            return false;
+        }
+        return outcome.join() instanceof Store.AsyncOutcome.Committed<Long>;
+    }
+
+    @Test
+    void nestedTransactionWaitsForOneTurnAtMost() {
+        nestDuringATurn(TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX));
+    }
+
+    @Test
+    void transactionStopsWaitingForItsTurnBeforeItsDeadline() {
+        nestDuringATurn(TransactionOptions.DEFAULT.withTimeout(Duration.ofMillis(400)));
+    }
+
+    @Test
+    void lastAttemptDoesNotGiveWay() {
+        nestDuringATurn(TransactionOptions.DEFAULT.withAttempts(1));
+    }
+
+    /** The outer transaction loses to inner ones, and has the turn during the fourth. */
+    private static void nestDuringATurn(TransactionOptions inner) {
+        play(nodes -> {
+            Store store = nodes.follower();
+            long last =
+                    store.transact(outer -> {
+                        long next = increment(outer, "hot");
+                        if (next <= 4) {
+                            var _ = store.transact(inner, tx -> increment(tx, "hot"));
+                        }
+                        return next;
+                    });
+            assertThat(last).isEqualTo(5);
         });
     }
 

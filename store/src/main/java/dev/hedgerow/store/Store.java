@@ -38,8 +38,8 @@ public interface Store extends AutoCloseable {
      * function must meet the conditions of {@link TransactionOptions#withCheckedReads}.
      *
      * @param callback called exactly once with the outcome, on another thread; must not block
-     * @throws WouldBlockException from the function; nothing was written, and the callback is not
-     *     called
+     * @throws WouldBlockException from the function, or if other transactions wait for a key that
+     *     it changes; nothing was written, and the callback is not called
      */
     <T extends @Nullable Object> void transactAsync(
             Function<Transaction, T> function, Consumer<AsyncOutcome<T>> callback);

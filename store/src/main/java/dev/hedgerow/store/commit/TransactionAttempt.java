@@ -225,6 +225,11 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         return changes.isEmpty() && stamped.isEmpty() && writeConflicts.isEmpty();
     }
 
+    /** Whether the attempt has read and changed the key. */
+    boolean updates(Key key) {
+        return keysRead.contains(key) && changes.containsKey(key);
+    }
+
     Proposal proposal(Consumer<Proposal.Verdict> callback) {
         return new Proposal(
                 new Proposal.Reads(stamp(), keysRead, rangesRead),

@@ -33,6 +33,7 @@ public final class TransactionRunner {
     private final PinnedTimestamps open;
     private final TransactionCoordinator coordinator;
     private final IdempotencyTokens idempotencyTokens;
+    private final ConflictQueues queues;
 
     /**
      * @param open pins the timestamp of a transaction until its verdict
@@ -47,6 +48,7 @@ public final class TransactionRunner {
         this.open = open;
         this.coordinator = coordinator;
         idempotencyTokens = new IdempotencyTokens(environment.clock());
+        queues = new ConflictQueues(environment.clock());
     }
 
     public <T extends @Nullable Object> Outcome<T> transact(
@@ -59,15 +61,19 @@ public final class TransactionRunner {
             }
         }
         Key contended = null;
-        for (int attempt = 1; attempt <= options.attempts(); attempt++) {
-            if (attempt > 1) {
-                pause(attempt, deadline);
-            }
-            switch (attempt(options, function, deadline)) {
-                case Attempt.Done<T>(var outcome) -> {
-                    return outcome;
+        try (var ticket = queues.ticket(deadline)) {
+            for (int attempt = 1; attempt <= options.attempts(); attempt++) {
+                if (attempt > 1) {
+                    pause(attempt, deadline);
+                    ticket.awaitTurn();
                 }
-                case Attempt.Again<T>(var key) -> contended = key == null ? contended : key;
+                boolean isLast = attempt == options.attempts();
+                switch (attempt(options, function, deadline, ticket, isLast)) {
+                    case Attempt.Done<T>(var outcome) -> {
+                        return outcome;
+                    }
+                    case Attempt.Again<T>(var key) -> contended = key == null ? contended : key;
+                }
             }
         }
         throw conflict(contended, options);
@@ -101,6 +107,9 @@ public final class TransactionRunner {
             if (transaction.writesNothing()) {
                 callback.accept(new AsyncOutcome.Committed<>(value, read));
                 return;
+            }
+            if (queues.hasQueue(transaction::updates)) {
+                throw new WouldBlockException();
             }
             Proposal proposal =
                     transaction.proposal(verdict -> {
@@ -186,6 +195,7 @@ public final class TransactionRunner {
                 return Optional.empty();
             }
             return !transaction.writesNothing()
+                            && !queues.hasQueue(transaction::updates)
                             && commit(transaction, value) instanceof Attempt.Done<T>(var outcome)
                     ? Optional.of(outcome)
                     : Optional.empty();
@@ -195,7 +205,11 @@ public final class TransactionRunner {
     }
 
     private <T extends @Nullable Object> Attempt<T> attempt(
-            TransactionOptions options, Function<Transaction, T> function, Deadline deadline) {
+            TransactionOptions options,
+            Function<Transaction, T> function,
+            Deadline deadline,
+            ConflictQueues.Ticket ticket,
+            boolean isLast) {
         if (deadline.passed(environment.clock())) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
@@ -213,7 +227,18 @@ public final class TransactionRunner {
             }
             T value = function.apply(transaction);
             options.token().ifPresent(token -> idempotencyTokens.write(transaction, token));
-            return commit(transaction, value);
+            // only a real conflict makes a transaction fail
+            Optional<Key> queued = isLast ? Optional.empty() : ticket.giveWay(transaction::updates);
+            if (queued.isPresent()) {
+                return new Attempt.Again<>(queued.get());
+            }
+            Attempt<T> result = commit(transaction, value);
+            if (result instanceof Attempt.Again<T>(var key)
+                    && key != null
+                    && transaction.updates(key)) {
+                ticket.recordConflict(key);
+            }
+            return result;
         } finally {
             open.unpin(transaction.stamp());
         }
