@@ -13,6 +13,7 @@ import dev.hedgerow.fleet.registry.PlacementRows;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
@@ -22,8 +23,11 @@ import dev.hedgerow.store.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -113,17 +117,22 @@ public final class Fleet implements AutoCloseable {
      * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
      */
     public Heartbeat startHeartbeat(Instance node, Runnable deposed) {
-        return startHeartbeat(node, () -> List.of(node.id()), deposed);
+        return startHeartbeat(node, () -> List.of(node.id()), _ -> {}, deposed);
     }
 
     /**
      * The same in a cluster, whose leader renews all heartbeats in one transaction.
      *
      * @param heard the members that answer this node, with itself; empty unless it leads
+     * @param replace called at each beat for each instance that is lost for {@link #MOVED_AFTER}
+     *     and has graphs
      */
     public Heartbeat startHeartbeat(
-            Instance node, Supplier<List<InstanceId>> heard, Runnable deposed) {
-        return new Heartbeat(this, environment, node, heard, deposed);
+            Instance node,
+            Supplier<List<InstanceId>> heard,
+            Consumer<Instance> replace,
+            Runnable deposed) {
+        return new Heartbeat(this, environment, node, heard, replace, deposed);
     }
 
     void renew(Instance node, List<InstanceId> heard) {
@@ -135,29 +144,46 @@ public final class Fleet implements AutoCloseable {
         return instanceLifecycle.markUnresponsive(silence);
     }
 
-    /**
-     * Moves the graphs of each instance that has had no heartbeat for this time to other instances.
-     * Returns their number.
-     */
-    public int moveFromLost(Duration silence) {
-        int moved = 0;
+    /** The lost instances that have graphs, and have had no heartbeat for this time. */
+    List<Instance> lostWithGraphs(Duration silence) {
+        var lost = new ArrayList<Instance>();
         Instant since = environment.clock().instant().minus(silence);
         Optional<String> after = Optional.empty();
         do {
             Page<Instance> page = instances(new Page.Request(Page.Request.LIMIT_MAX, after));
             for (Instance instance : page.items()) {
-                if (instance.state() == InstanceState.LOST && instance.beat().isBefore(since)) {
-                    moved += placementMover.moveFrom(instance.id());
+                if (instance.state() == InstanceState.LOST
+                        && instance.beat().isBefore(since)
+                        && placementMover.hasGraphs(instance.id())) {
+                    lost.add(instance);
                 }
             }
             after = page.next();
         } while (after.isPresent());
-        return moved;
+        return lost;
     }
 
-    /** Retires an instance permanently, and moves its graphs to others. Idempotent. */
-    public void retire(InstanceId id) {
-        placementMover.retire(id);
+    /**
+     * Moves the graphs of a lost or retired instance to others, each with its subgraphs in one
+     * transaction. Can be repeated. An instance that returns keeps the remaining graphs.
+     *
+     * @param failed called for each graph that cannot move, with the reason
+     */
+    public void moveGraphs(
+            InstanceId from,
+            Consumer<GraphId> moved,
+            BiConsumer<GraphId, HedgerowException> failed) {
+        placementMover.moveFrom(from, moved, failed);
+    }
+
+    /** Retires an instance permanently. Its graphs stay until {@link #moveGraphs}. Idempotent. */
+    public void retire(Transaction tx, InstanceId id) {
+        placementMover.retire(tx, id);
+    }
+
+    /** Retires the empty volumes of an instance, if it is retired. Idempotent. */
+    public void retireVolumes(Transaction tx, InstanceId id) {
+        placementMover.retireVolumes(tx, id);
     }
 
     /** Excludes the instance from new placements. Idempotent. */

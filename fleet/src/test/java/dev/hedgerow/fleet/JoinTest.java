@@ -14,14 +14,17 @@ import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.KeyRange;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class JoinTest {
@@ -111,6 +114,7 @@ class JoinTest {
     }
 
     @Test
+    @Timeout(60)
     void graphsOfAnInstanceThatStaysLostMoveToAnotherOne() {
         Instance lost = testFleet.join();
         VolumeId from = testFleet.attached(TestFleet.SMALL, lost);
@@ -129,15 +133,38 @@ class JoinTest {
         testFleet.clock.passes(Fleet.MOVED_AFTER.plusSeconds(1));
         Instance other = testFleet.join();
         assertThat(testFleet.fleet.markUnresponsive(Fleet.SILENCE)).containsExactly(lost.id());
+        assertThat(testFleet.fleet.lostWithGraphs(Fleet.MOVED_AFTER.multipliedBy(2))).isEmpty();
+        var reported = new CompletableFuture<Instance>();
+        try (var _ =
+                testFleet.fleet.startHeartbeat(other, List::of, reported::complete, () -> {})) {
+            assertThat(reported.join().id()).isEqualTo(lost.id());
+        }
         // no volume has room yet
-        assertThat(testFleet.fleet.moveFromLost(Fleet.MOVED_AFTER)).isZero();
+        assertThat(moveGraphs(lost)).isEmpty();
         VolumeId to = testFleet.attached(TestFleet.SMALL, other);
 
-        assertThat(testFleet.fleet.moveFromLost(Fleet.MOVED_AFTER)).isEqualTo(1);
+        assertThat(moveGraphs(lost)).containsExactly(request.graph());
         assertThat(testFleet.fleet.locate(request.graph()).volume()).isEqualTo(to);
         assertThat(testFleet.fleet.locate(subgraph).volume()).isEqualTo(to);
         assertThat(testFleet.fleet.graphsOn(from, Page.Request.first(10)).items()).isEmpty();
-        assertThat(testFleet.fleet.moveFromLost(Fleet.MOVED_AFTER)).isZero();
+        assertThat(testFleet.fleet.lostWithGraphs(Fleet.MOVED_AFTER)).isEmpty();
+    }
+
+    private List<GraphId> moveGraphs(Instance from) {
+        var moved = new ArrayList<GraphId>();
+        testFleet.fleet.moveGraphs(
+                from.id(),
+                moved::add,
+                (_, e) -> assertThat(e.failure()).isEqualTo(Failure.NO_CAPACITY));
+        return moved;
+    }
+
+    private void retire(Instance node) {
+        testFleet.store.transact(tx -> {
+            testFleet.fleet.retire(tx, node.id());
+            testFleet.fleet.retireVolumes(tx, node.id());
+            return node;
+        });
     }
 
     @Test
@@ -148,8 +175,9 @@ class JoinTest {
         testFleet.fleet.allocate(request);
         VolumeId to = testFleet.attached(TestFleet.SMALL, testFleet.join());
 
-        testFleet.fleet.retire(node.id());
-        testFleet.fleet.retire(node.id());
+        retire(node);
+        assertThat(moveGraphs(node)).containsExactly(request.graph());
+        retire(node);
 
         assertThat(testFleet.fleet.locate(request.graph()).volume()).isEqualTo(to);
         assertThat(testFleet.fleet.volume(from).state()).isEqualTo(VolumeState.RETIRED);

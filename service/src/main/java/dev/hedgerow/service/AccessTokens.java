@@ -29,6 +29,9 @@ import java.util.TreeSet;
  * is revoked or expires, at most after a week. Lists of tokens do not contain it.
  */
 public final class AccessTokens {
+    /** The tenant of the first token, whose holder operates the node. */
+    static final String TENANT = "default";
+
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String SECRET = "hg_";
     private static final String ID = "to_";
@@ -90,7 +93,7 @@ public final class AccessTokens {
                 new AccessToken(
                         newId(),
                         "admin",
-                        "default",
+                        TENANT,
                         AccessLevel.ADMINISTER,
                         Scope.TENANT,
                         "the node",

@@ -9,8 +9,10 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.tables.TableRanges;
@@ -25,10 +27,15 @@ public final class ClusterUseCases {
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
+    private final ReplaceInstance replaceInstance;
 
-    ClusterUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer) {
+    ClusterUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            ReplaceInstance replaceInstance) {
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
+        this.replaceInstance = replaceInstance;
     }
 
     private Cluster cluster() {
@@ -197,14 +204,16 @@ public final class ClusterUseCases {
     }
 
     /**
-     * Removes a member permanently.
+     * Removes a member permanently, and starts the operation that moves its graphs.
      *
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
     public Members remove(Principal principal, String node) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "remove nodes");
         List<ClusterMember> left = cluster().remove(new InstanceId(node));
-        serviceDependencies.fleet().retire(new InstanceId(node));
+        var _ =
+                replaceInstance.startForRemoved(
+                        new InstanceId(node), Origin.of(principal.actor(), principal.tenant()));
         LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, principal.actor());
         return new Members(cluster().id(), left);
     }

@@ -8,19 +8,26 @@ import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.job.ReplaceInstance;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists instances, volumes and placements. */
+/** Lists instances, volumes and placements, and replaces lost instances. */
 public final class FleetUseCases {
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
+    private final ReplaceInstance replaceInstance;
 
-    FleetUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer) {
+    FleetUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            ReplaceInstance replaceInstance) {
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
+        this.replaceInstance = replaceInstance;
     }
 
     /** A placement with the graph's name. */
@@ -64,6 +71,11 @@ public final class FleetUseCases {
     public List<Volume> volumesOf(Principal principal, InstanceId instance) {
         authorizer.checkTenant(principal, AccessLevel.READ, "list volumes");
         return serviceDependencies.fleet().volumesOf(instance).all();
+    }
+
+    /** Starts the operation that moves the graphs of a lost instance, once for each outage. */
+    public void replaceLost(Instance lost) {
+        var _ = replaceInstance.startForLost(lost, Origin.of("fleet", AccessTokens.TENANT));
     }
 
     public NamedPlacement placement(Principal principal, String graph) {

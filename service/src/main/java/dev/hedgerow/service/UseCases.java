@@ -13,6 +13,7 @@ import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.tables.Tables;
@@ -40,6 +41,7 @@ public final class UseCases {
     private final TableUseCases tables;
     private final ClusterUseCases cluster;
     private final RemoveGraph removeGraph;
+    private final ReplaceInstance replaceInstance;
     private final ApplySchema applySchema;
     private final ApplySchemaToGraphs applySchemaToGraphs;
 
@@ -51,6 +53,7 @@ public final class UseCases {
                 new IdempotentExecutor(
                         serviceDependencies.store(), serviceDependencies.environment());
         removeGraph = new RemoveGraph(serviceDependencies);
+        replaceInstance = ReplaceInstance.of(serviceDependencies);
         var unfinished = new UnfinishedChange(serviceDependencies.operations());
         applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
         applySchemaToGraphs =
@@ -81,19 +84,19 @@ public final class UseCases {
                         removeGraph,
                         applySchema,
                         applySchemaToGraphs);
-        fleet = new FleetUseCases(serviceDependencies, authorizer);
+        fleet = new FleetUseCases(serviceDependencies, authorizer, replaceInstance);
         access = new AccessTokens(serviceDependencies.store(), serviceDependencies.environment());
         tokens = new TokenUseCases(serviceDependencies, authorizer, idempotentExecutor, access);
         backups = new BackupUseCases(serviceDependencies, authorizer, idempotentExecutor);
         tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
         keys = new KeyUseCases(serviceDependencies, authorizer, idempotentExecutor, tableKeys);
         tables = new TableUseCases(serviceDependencies, authorizer, idempotentExecutor);
-        cluster = new ClusterUseCases(serviceDependencies, authorizer);
+        cluster = new ClusterUseCases(serviceDependencies, authorizer, replaceInstance);
     }
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(removeGraph, applySchema, applySchemaToGraphs);
+        return List.of(removeGraph, applySchema, applySchemaToGraphs, replaceInstance);
     }
 
     /**

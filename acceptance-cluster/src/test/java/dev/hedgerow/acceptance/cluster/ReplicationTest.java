@@ -105,6 +105,7 @@ class ReplicationTest {
                                 .run(node(other), "cluster", "remove", removed)
                                 .code())
                 .isZero();
+        assertReplacementSucceeds(last);
         // its graphs belong to the others now, so each of them can be deleted
         for (int i = 0; i < 3; i++) {
             Operation deleted = client(other).graphs().delete("towns" + i);
@@ -117,6 +118,17 @@ class ReplicationTest {
         int leader = cluster.leader(last);
         node(leader).kill();
         assertNodeWithoutAMajoritySaysSo(other + last - leader);
+    }
+
+    private void assertReplacementSucceeds(int node) {
+        var operations = client(node).operations();
+        Operation newest =
+                operations
+                        .list(Optional.empty(), Optional.empty(), Optional.of(1), Optional.empty())
+                        .operations()
+                        .getFirst();
+        assertThat(newest.kind()).isEqualTo("replace-instance");
+        assertThat(operations.watch(newest.id(), _ -> {}).succeeded()).isTrue();
     }
 
     private void assertPageShowsWhatCommandsPrint() throws IOException {

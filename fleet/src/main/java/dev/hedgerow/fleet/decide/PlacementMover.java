@@ -17,7 +17,10 @@ import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Moves graphs to other volumes when their instance is lost for long, or leaves. The files on a
@@ -25,8 +28,6 @@ import java.util.List;
  * the files when a query needs them.
  */
 public final class PlacementMover {
-    private static final int GRAPHS = 200;
-
     private final Store store;
     private final PlacementAllocator placementAllocator;
 
@@ -35,48 +36,65 @@ public final class PlacementMover {
         this.placementAllocator = placementAllocator;
     }
 
-    /**
-     * Moves the graphs of an instance that takes no graphs now. Returns the number of moved graphs
-     * without subgraphs. Those for which no volume has room stay.
-     */
-    public int moveFrom(InstanceId instance) {
-        List<Volume> volumes = store.transact(tx -> VolumeRows.of(tx, instance));
-        int moved = 0;
-        for (Volume volume : volumes) {
-            moved += moveFrom(volume.id());
-        }
-        return moved;
+    /** Whether a volume of the instance has a graph. */
+    public boolean hasGraphs(InstanceId instance) {
+        return store.transact(
+                tx -> VolumeRows.of(tx, instance).stream().anyMatch(each -> !isEmpty(tx, each)));
     }
 
-    private int moveFrom(VolumeId volume) {
-        int moved = 0;
-        var range = Keys.slotsOf(volume);
-        while (true) {
-            List<Reader.Entry> batch;
-            try (var now = store.snapshot()) {
-                batch = now.scan(range, GRAPHS, Reader.Direction.ASCENDING);
-            }
-            if (batch.isEmpty()) {
-                return moved;
-            }
-            for (Reader.Entry entry : batch) {
-                var graph = new GraphId(Keys.last(entry.key()));
+    private static boolean isEmpty(Reader reader, Volume volume) {
+        return reader.scan(Keys.graphsOn(volume.id()), 1, Reader.Direction.ASCENDING).isEmpty();
+    }
+
+    /** Moves each graph of a lost or retired instance, and reports whether it has moved. */
+    public void moveFrom(
+            InstanceId instance,
+            Consumer<GraphId> moved,
+            BiConsumer<GraphId, HedgerowException> failed) {
+        List<Volume> volumes = store.transact(tx -> VolumeRows.of(tx, instance));
+        for (Volume volume : volumes) {
+            HedgerowException noCapacity = null;
+            for (GraphId graph : graphsOn(volume.id())) {
+                if (noCapacity != null) {
+                    // all graphs of a volume need the same tier
+                    failed.accept(graph, noCapacity);
+                    continue;
+                }
+                boolean isMoved = false;
                 try {
-                    moved += store.transact(tx -> move(tx, graph, volume)) ? 1 : 0;
+                    isMoved = store.transact(tx -> move(tx, graph, instance, volume.id()));
                 } catch (HedgerowException e) {
-                    if (e.failure() != Failure.NO_CAPACITY) {
+                    if (e.failure() == Failure.NO_CAPACITY) {
+                        noCapacity = e;
+                    } else if (e.failure().kind() == Failure.Kind.UNAVAILABLE
+                            || e.failure() == Failure.CANCELLED) {
                         throw e;
                     }
-                    // the other graphs of the volume need the same tier
-                    return moved;
+                    failed.accept(graph, e);
+                }
+                if (isMoved) {
+                    moved.accept(graph);
                 }
             }
-            range = range.after(batch.getLast().key());
         }
     }
 
-    /** Moves a graph with its subgraphs, unless it has moved already. */
-    private boolean move(Transaction tx, GraphId graph, VolumeId from) {
+    /** The graphs without subgraphs. The slots of the tier limit their number. */
+    private List<GraphId> graphsOn(VolumeId volume) {
+        var graphs = new ArrayList<GraphId>();
+        try (var now = store.snapshot()) {
+            for (Reader.Entry entry : now.stream(Keys.slotsOf(volume))) {
+                graphs.add(new GraphId(Keys.last(entry.key())));
+            }
+        }
+        return graphs;
+    }
+
+    /** Moves a graph with its subgraphs, unless it has moved already or its instance is back. */
+    private boolean move(Transaction tx, GraphId graph, InstanceId instance, VolumeId from) {
+        if (PlacementResolver.serves(InstanceRows.holder(tx, instance, from))) {
+            return false;
+        }
         PlacementRow row = PlacementRows.require(tx, graph);
         if (!row.volume().equals(from) || row.state() == PlacementState.DELETED) {
             return false;
@@ -90,31 +108,24 @@ public final class PlacementMover {
         return true;
     }
 
-    /** Retires an instance that has left, with its volumes. Its graphs move first. */
-    public void retire(InstanceId id) {
-        var _ =
-                store.transact(tx -> {
-                    Instance row = InstanceRows.require(tx, id);
-                    return InstanceState.TRANSITIONS.allows(row.state(), InstanceState.LOST)
-                            ? InstanceRows.put(tx, row.in(InstanceState.LOST))
-                            : row;
-                });
-        var _ = moveFrom(id);
-        var _ =
-                store.transact(tx -> {
-                    for (Volume volume : VolumeRows.of(tx, id)) {
-                        boolean isEmpty =
-                                tx.scan(Keys.graphsOn(volume.id()), 1, Reader.Direction.ASCENDING)
-                                        .isEmpty();
-                        Volume lost = VolumeRows.put(tx, volume.lost());
-                        if (isEmpty) {
-                            VolumeRows.put(tx, lost.retired());
-                        }
-                    }
-                    Instance row = InstanceRows.require(tx, id);
-                    return row.state() == InstanceState.RETIRED
-                            ? row
-                            : InstanceRows.put(tx, row.in(InstanceState.RETIRED));
-                });
+    /** Retires an instance. It keeps its volumes, so that their graphs can be found and moved. */
+    public void retire(Transaction tx, InstanceId id) {
+        Instance row = InstanceRows.require(tx, id);
+        if (row.state() != InstanceState.RETIRED) {
+            Instance lost = row.state() == InstanceState.LOST ? row : row.in(InstanceState.LOST);
+            InstanceRows.put(tx, lost.in(InstanceState.RETIRED));
+        }
+    }
+
+    /** Retires the empty volumes of an instance, if it is retired. */
+    public void retireVolumes(Transaction tx, InstanceId id) {
+        if (InstanceRows.require(tx, id).state() != InstanceState.RETIRED) {
+            return;
+        }
+        for (Volume volume : VolumeRows.of(tx, id)) {
+            if (isEmpty(tx, volume)) {
+                VolumeRows.put(tx, volume.lost().retired());
+            }
+        }
     }
 }

@@ -63,7 +63,7 @@ public final class PlacementResolver {
         return new Route(volume.id(), volume.epoch(), host);
     }
 
-    private static boolean serves(Instance instance) {
+    static boolean serves(Instance instance) {
         return switch (instance.state()) {
             case JOINING, READY, CORDONED, DRAINING -> true;
             case LOST, RETIRED -> false;

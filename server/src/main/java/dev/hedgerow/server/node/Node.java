@@ -128,6 +128,7 @@ public final class Node implements AutoCloseable {
         return fleet.startHeartbeat(
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
+                useCases.fleet()::replaceLost,
                 () -> LOG.severe(DEPOSED));
     }
 
