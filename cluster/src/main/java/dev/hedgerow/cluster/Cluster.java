@@ -184,9 +184,10 @@ public final class Cluster {
 
     private void copy() {
         Path image = data.resolve("scratch").resolve("store-image");
-        try (var log = new RatisLog(group(), environment, LogListener.NONE)) {
+        var groups = new RatisGroups(group(), environment, LogListener.NONE);
+        try (var _ = groups.system()) {
             DurableFiles.delete(image);
-            fetch(log, image);
+            fetch(groups, image);
             DurableFiles.delete(storeFolder());
             var _ = Backups.restoreReplica(image, storeFolder());
             folder.setCopied(true);
@@ -195,12 +196,13 @@ public final class Cluster {
         }
     }
 
-    private void fetch(RatisLog log, Path image) {
+    private void fetch(RatisGroups groups, Path image) {
         var failure = HedgerowException.of(Failure.UNAVAILABLE, "No other member is known");
         for (String member : settings.members().keySet()) {
             LOG.log(Level.INFO, "This node copies the store of {0}", member);
             try {
-                StoreCopies.fetch(log.transport(), new InstanceId(member), image);
+                StoreCopies.fetch(groups.transport(), new InstanceId(member), image);
+                groups.copyConfigurations(new InstanceId(member));
                 return;
             } catch (HedgerowException e) {
                 DurableFiles.delete(image);
@@ -295,14 +297,12 @@ public final class Cluster {
     }
 
     /**
-     * Asks the leaders to add this node, which changes nothing if it is a member. Without a leader,
+     * Asks the leader to add this node, which changes nothing if it is a member. Without a leader,
      * nothing happens, and the next attempt follows.
      */
     private void enter(MemberRequests requests) {
         try {
-            for (int group = 0; group < requests.groups().count(); group++) {
-                var _ = requests.ask(group, Kind.ADD, settings.node(), settings.address());
-            }
+            var _ = requests.ask(RaftGroups.SYSTEM, Kind.ADD, settings.node(), settings.address());
         } catch (HedgerowException e) {
             if (e.failure() != Failure.NOT_READY && e.failure() != Failure.UNAVAILABLE) {
                 throw e;

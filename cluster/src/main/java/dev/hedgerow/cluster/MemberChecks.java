@@ -70,12 +70,10 @@ final class MemberChecks extends ForwardingStore {
 
     private void checkGroups() {
         while (!isClosed) {
-            for (int group = 1; group < members.groups().count(); group++) {
-                try {
-                    members.reconcile(group);
-                } catch (HedgerowException e) {
-                    LOG.log(Level.DEBUG, "The members of a group are checked again", e);
-                }
+            try {
+                members.reconcile();
+            } catch (HedgerowException e) {
+                LOG.log(Level.DEBUG, "The members of the groups are checked again", e);
             }
             clock.sleep(INTERVAL);
         }

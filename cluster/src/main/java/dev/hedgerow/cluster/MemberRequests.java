@@ -74,6 +74,10 @@ final class MemberRequests {
     enum Kind {
         LIST,
         ADD,
+        /** In another group than the first, whose roles follow that one. */
+        ADD_LEARNER,
+        PROMOTE,
+        CHECK_REMOVAL,
         REMOVE,
         TRANSFER,
         PING,
@@ -123,7 +127,12 @@ final class MemberRequests {
         GroupMembers members = groups.log(request.group()).members();
         members.requireLeader();
         switch (request.kind()) {
-            case ADD -> add(members, new InstanceId(request.node()), request.address());
+            case ADD -> add(new InstanceId(request.node()), request.address());
+            case ADD_LEARNER ->
+                    members.addLearner(new InstanceId(request.node()), request.address());
+            case PROMOTE -> members.promote(new InstanceId(request.node()));
+            case CHECK_REMOVAL ->
+                    members.checkRemoval(new InstanceId(request.node()), this::isRunning);
             case REMOVE -> remove(request.group(), new InstanceId(request.node()));
             case TRANSFER -> members.transfer(new InstanceId(request.node()));
             case LIST, SECRET, PING, CAN_LEAD -> {}
@@ -131,14 +140,15 @@ final class MemberRequests {
         return Json.write(new Members(members.all().stream().map(ClusterMember::of).toList()));
     }
 
-    private void add(GroupMembers members, InstanceId node, String address) {
+    private void add(InstanceId node, String address) {
         if (records.isRemoved(node)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "%s was removed from the cluster; let it join again with an empty data folder"
                             .formatted(node));
         }
-        members.add(node, address);
+        log.members().add(node, address);
+        reconcile();
     }
 
     private void remove(int group, InstanceId node) {
@@ -161,39 +171,74 @@ final class MemberRequests {
         }
         changes.lock();
         try {
+            members.checkRemoval(node, this::isRunning);
+            if (!records.isRemoved(node)) {
+                records.store().catchUp();
+                askOtherGroups(Kind.CHECK_REMOVAL, node);
+                // from here on, any leader finishes the removal
+                records.remove(node);
+            }
             // the node ends when it has left the system group, and the other groups may need its
             // vote
-            for (int other = 1; other < groups.count(); other++) {
-                var _ = ask(other, Kind.REMOVE, node.value(), "");
-            }
+            askOtherGroups(Kind.REMOVE, node);
             members.remove(node, this::isRunning);
-            records.remove(node);
         } finally {
             changes.unlock();
         }
     }
 
-    /** Gives a group the members of the system group, if this node leads that one. */
-    void reconcile(int group) {
+    private void askOtherGroups(Kind kind, InstanceId node) {
+        for (int group = 1; group < groups.count(); group++) {
+            var _ = ask(group, kind, node.value(), "");
+        }
+    }
+
+    /**
+     * Finishes removals, and gives all groups the members of the system group, if this node leads
+     * that one.
+     */
+    void reconcile() {
         if (!log.members().isLeading()) {
             return;
         }
+        for (GroupMember member : log.members().all()) {
+            if (records.isRemoved(member.node())) {
+                finishRemoval(member.node());
+            }
+        }
+        for (int group = 1; group < groups.count(); group++) {
+            reconcile(group);
+        }
+    }
+
+    private void finishRemoval(InstanceId node) {
+        try {
+            remove(RaftGroups.SYSTEM, node);
+        } catch (HedgerowException e) {
+            LOG.log(Level.WARNING, "The removal of {0} continues later: {1}", node, e.getMessage());
+        }
+    }
+
+    private void reconcile(int group) {
         var votes = new TreeMap<InstanceId, Boolean>();
         ask(group, Kind.LIST, "", "")
                 .forEach(member -> votes.put(new InstanceId(member.node()), member.votes()));
         changes.lock();
         try {
-            List<GroupMember> wanted = log.members().all();
-            for (InstanceId node : votes.keySet()) {
-                if (wanted.stream().noneMatch(member -> member.node().equals(node))
-                        && records.isRemoved(node)) {
-                    var _ = ask(group, Kind.REMOVE, node.value(), "");
+            for (GroupMember member : log.members().all()) {
+                InstanceId node = member.node();
+                if (!Objects.equals(votes.remove(node), member.isVoter())
+                        && !records.isRemoved(node)
+                        && isRunning(node)) {
+                    var _ = ask(group, Kind.ADD_LEARNER, node.value(), member.address());
+                    if (member.isVoter()) {
+                        var _ = ask(group, Kind.PROMOTE, node.value(), "");
+                    }
                 }
             }
-            for (GroupMember member : wanted) {
-                if (!Objects.equals(votes.get(member.node()), member.isVoter())
-                        && isRunning(member.node())) {
-                    var _ = ask(group, Kind.ADD, member.node().value(), member.address());
+            for (InstanceId node : votes.keySet()) {
+                if (records.isRemoved(node)) {
+                    var _ = ask(group, Kind.REMOVE, node.value(), "");
                 }
             }
         } finally {

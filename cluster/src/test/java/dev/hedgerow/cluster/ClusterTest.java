@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.GroupMember;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisLog;
@@ -197,7 +198,15 @@ class ClusterTest {
 
         third.cluster().remove(founder.cluster().self());
         founder.store().close();
-        third.cluster().remove(second.cluster().self());
+        assertFailure(
+                () -> third.store().move(List.of(KeyRange.all(ROWS)), 2),
+                Failure.WRONG_STATE,
+                "two voting nodes");
+        // as if a leader had failed in the middle of this removal
+        third.cluster().transfer(0, third.cluster().self());
+        new ClusterRecords(third.store(), new byte[32], new Ids(environment))
+                .remove(second.cluster().self());
+        third.cluster().requests().reconcile();
         second.store().close();
         write(third.store(), 101);
         third.store().close();
@@ -208,6 +217,29 @@ class ClusterTest {
         assertThat(has(alone.store(), 100) && has(alone.store(), 101)).isTrue();
         assertThat(alone.cluster().groups())
                 .allSatisfy(group -> assertThat(group.replicas()).hasSize(1));
+    }
+
+    private static List<GroupMember> members(Member member, int group) {
+        return member.cluster().requests().groups().log(group).members().all();
+    }
+
+    @Test
+    void copyOfTheStoreBringsTheMembersOfAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        join(founder, "second");
+        join(founder, "third").store().close();
+        founder.store().move(List.of(new KeyRange(ROWS.key(200), ROWS.key(300))), 2);
+        join(founder, "fourth");
+        write(founder.store(), 1, 101, 201);
+
+        new ClusterFolder(folder.resolve("third")).setCopied(false);
+        Member third = start(folder.resolve("third"));
+        for (int group = 0; group < 3; group++) {
+            assertThat(members(third, group))
+                    .hasSize(4)
+                    .filteredOn(GroupMember::isVoter)
+                    .hasSize(3);
+        }
     }
 
     @Test
@@ -274,6 +306,8 @@ class ClusterTest {
         Member again = start(second, options, 0);
         assertThat(has(again.store(), 1)).isTrue();
         assertThat(has(again.store(), 2)).isTrue();
+        write(founder.store(), 3);
+        assertThat(has(again.store(), 3)).as("an entry after the copy").isTrue();
         assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
     }
 

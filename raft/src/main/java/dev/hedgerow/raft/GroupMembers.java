@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -121,24 +122,53 @@ public final class GroupMembers {
     public void add(InstanceId node, String address) {
         changing.lock();
         try {
+            addLearner(node, address);
+            List<GroupMember> all = all();
+            if (all.size() % 2 == 1) {
+                all.forEach(member -> promote(member.node()));
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Adds a node that does not vote, unless it is a member. Fails like {@link #add}. */
+    public void addLearner(InstanceId node, String address) {
+        update((voters, learners) ->
+                !contains(voters, node)
+                        && !contains(learners, node)
+                        && learners.add(
+                                RaftPeer.newBuilder()
+                                        .setId(node.value())
+                                        .setAddress(address)
+                                        .setStartupRole(RaftPeerRole.LISTENER)
+                                        .build()));
+    }
+
+    /** Lets a learner vote. Fails like {@link #add}. */
+    public void promote(InstanceId node) {
+        update((voters, learners) -> {
+            Optional<RaftPeer> learner =
+                    learners.stream().filter(peer -> is(peer, node)).findFirst();
+            learner.ifPresent(peer ->
+                    voters.add(
+                            RaftPeer.newBuilder(peer)
+                                    .setStartupRole(RaftPeerRole.FOLLOWER)
+                                    .build()));
+            return learners.removeIf(peer -> is(peer, node));
+        });
+    }
+
+    /**
+     * @param edit changes the voters and the learners, and returns whether it has
+     */
+    private void update(BiPredicate<List<RaftPeer>, List<RaftPeer>> edit) {
+        changing.lock();
+        try {
             RaftConfiguration now = log.division().getRaftConf();
             var voters = new ArrayList<>(now.getCurrentPeers());
             var learners = new ArrayList<>(now.getCurrentPeers(RaftPeerRole.LISTENER));
-            if (!contains(voters, node) && !contains(learners, node)) {
-                learners.add(
-                        RaftPeer.newBuilder()
-                                .setId(node.value())
-                                .setAddress(address)
-                                .setStartupRole(RaftPeerRole.LISTENER)
-                                .build());
-                change(voters, learners);
-            }
-            while (!learners.isEmpty() && (voters.size() + learners.size()) % 2 == 1) {
-                RaftPeer promoted = learners.removeFirst();
-                voters.add(
-                        RaftPeer.newBuilder(promoted)
-                                .setStartupRole(RaftPeerRole.FOLLOWER)
-                                .build());
+            if (edit.test(voters, learners)) {
                 change(voters, learners);
             }
         } finally {
@@ -146,8 +176,12 @@ public final class GroupMembers {
         }
     }
 
+    private static boolean is(RaftPeer peer, InstanceId node) {
+        return peer.getId().toString().equals(node.value());
+    }
+
     private static boolean contains(Collection<RaftPeer> peers, InstanceId node) {
-        return peers.stream().anyMatch(peer -> peer.getId().toString().equals(node.value()));
+        return peers.stream().anyMatch(peer -> is(peer, node));
     }
 
     /**
@@ -161,36 +195,35 @@ public final class GroupMembers {
     public void remove(InstanceId node, Predicate<InstanceId> isRunning) {
         changing.lock();
         try {
-            List<GroupMember> rest =
-                    all().stream().filter(member -> !member.node().equals(node)).toList();
-            long voters = rest.stream().filter(GroupMember::isVoter).count();
-            long committed = log.division().getRaftLog().getLastCommittedIndex();
-            Deadline deadline = clock.deadline(FOLLOWS_MAX);
-            long running =
-                    rest.stream()
-                            .filter(GroupMember::isVoter)
-                            .filter(each ->
-                                    each.isLeader()
-                                            || (isRunning.test(each.node())
-                                                    && follows(each.node(), committed, deadline)))
-                            .count();
-            if (running <= voters / 2) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "Without %s, %d of %d voting nodes would run, and the cluster could not write; start the others first"
-                                .formatted(node, running, voters));
-            }
-            RaftConfiguration now = log.division().getRaftConf();
-            var remaining = new ArrayList<>(now.getCurrentPeers());
-            var learners = new ArrayList<>(now.getCurrentPeers(RaftPeerRole.LISTENER));
-            boolean found =
-                    remaining.removeIf(peer -> peer.getId().toString().equals(node.value()));
-            found |= learners.removeIf(peer -> peer.getId().toString().equals(node.value()));
-            if (found) {
-                change(remaining, learners);
-            }
+            checkRemoval(node, isRunning);
+            update((voters, learners) ->
+                    voters.removeIf(peer -> is(peer, node))
+                            || learners.removeIf(peer -> is(peer, node)));
         } finally {
             changing.unlock();
+        }
+    }
+
+    /** Fails like {@link #remove}, and changes nothing. */
+    public void checkRemoval(InstanceId node, Predicate<InstanceId> isRunning) {
+        List<GroupMember> rest =
+                all().stream().filter(member -> !member.node().equals(node)).toList();
+        long voters = rest.stream().filter(GroupMember::isVoter).count();
+        long committed = log.division().getRaftLog().getLastCommittedIndex();
+        Deadline deadline = clock.deadline(FOLLOWS_MAX);
+        long running =
+                rest.stream()
+                        .filter(GroupMember::isVoter)
+                        .filter(each ->
+                                each.isLeader()
+                                        || (isRunning.test(each.node())
+                                                && follows(each.node(), committed, deadline)))
+                        .count();
+        if (running <= voters / 2) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Without %s, %d of %d voting nodes would run, and the cluster could not write; start the others first"
+                            .formatted(node, running, voters));
         }
     }
 

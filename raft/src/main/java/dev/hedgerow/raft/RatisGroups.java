@@ -24,6 +24,9 @@ public final class RatisGroups implements RaftGroups {
     /** A node leaves the system group last, and has to vote in it until then. */
     private static final Duration REMOVAL_MAX = Duration.ofSeconds(30);
 
+    private static final String CONFIGURATION = "raft-configuration";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private final RaftGroupOptions options;
     private final Environment environment;
     private final LogListener listener;
@@ -38,6 +41,7 @@ public final class RatisGroups implements RaftGroups {
         this.environment = environment;
         this.listener = listener;
         logs.add(new RatisLog(options, environment, listener));
+        transport().serve(CONFIGURATION, (_, request) -> configurationFile(request[0]).read());
     }
 
     @Override
@@ -68,8 +72,15 @@ public final class RatisGroups implements RaftGroups {
     /** One line {@code NODE HOST:PORT} for each voter. */
     @Override
     public byte[] configuration() {
-        return system().members().all().stream()
-                .filter(GroupMember::isVoter)
+        List<GroupMember> voters =
+                system().members().all().stream().filter(GroupMember::isVoter).toList();
+        if (voters.size() == 2) {
+            // a concurrent removal would leave the new group without a majority
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "A cluster with two voting nodes cannot get another group; let a third node join first");
+        }
+        return voters.stream()
                 .map(voter -> voter.node() + " " + voter.address())
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.UTF_8);
@@ -85,16 +96,12 @@ public final class RatisGroups implements RaftGroups {
         InstanceId self = options.self();
         boolean isFounder = addresses.containsKey(self);
         addresses.put(self, Objects.requireNonNull(options.addresses().get(self)));
-        var id =
-                new UUID(
-                        options.group().getMostSignificantBits(),
-                        options.group().getLeastSignificantBits() + group);
-        Path folder = options.folder().resolveSibling(options.folder().getFileName() + "-" + group);
+
         var log =
                 new RatisLog(
                         new RaftGroupOptions(
-                                folder,
-                                id,
+                                folder(group),
+                                id(group),
                                 self,
                                 addresses,
                                 isFounder,
@@ -106,6 +113,35 @@ public final class RatisGroups implements RaftGroups {
                         group);
         logs.add(group, log);
         return log;
+    }
+
+    private UUID id(int group) {
+        return new UUID(
+                options.group().getMostSignificantBits(),
+                options.group().getLeastSignificantBits() + group);
+    }
+
+    private Path folder(int group) {
+        return group == SYSTEM
+                ? options.folder()
+                : options.folder().resolveSibling(options.folder().getFileName() + "-" + group);
+    }
+
+    private ConfigurationFile configurationFile(int group) {
+        return new ConfigurationFile(folder(group).resolve(id(group).toString()));
+    }
+
+    /**
+     * Gets the members of all groups from the node whose store this one has just copied. No log is
+     * started.
+     */
+    public void copyConfigurations(InstanceId source) {
+        for (byte group = 0; group < GROUPS_MAX; group++) {
+            configurationFile(group)
+                    .install(
+                            transport().request(source, CONFIGURATION, new byte[] {group}, TIMEOUT),
+                            options.self());
+        }
     }
 
     /** Delays the report that a group has removed this node. */

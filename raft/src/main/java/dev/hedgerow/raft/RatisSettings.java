@@ -14,7 +14,7 @@ final class RatisSettings {
     /** A larger entry makes the leader step down. */
     static final int ENTRY_BYTES_MAX = 1 << 20;
 
-    private static final SizeInBytes APPEND_MAX = SizeInBytes.valueOf(3 * ENTRY_BYTES_MAX / 2);
+    static final SizeInBytes APPEND_MAX = SizeInBytes.valueOf(3 * ENTRY_BYTES_MAX / 2);
     private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf("2MB");
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("8MB");
     private static final SizeInBytes CACHE = SizeInBytes.valueOf("16MB");

@@ -72,6 +72,7 @@ final class RatisStateMachine extends BaseStateMachine {
         if (applied.index() > 0) {
             durable = TermIndex.valueOf(applied.term(), applied.index());
             setLastAppliedTermIndex(durable);
+            LogSegments.discardUnlessContinues(storage, durable);
         }
     }
 

@@ -70,11 +70,15 @@ final class VoteFile {
     }
 
     private static void write(Path target, String text) throws IOException {
+        write(target, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Replaces a file atomically and durably. */
+    static void write(Path target, byte[] content) throws IOException {
         Path fresh = target.resolveSibling(target.getFileName() + ".new");
-        Files.writeString(
+        Files.write(
                 fresh,
-                text,
-                StandardCharsets.UTF_8,
+                content,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE,

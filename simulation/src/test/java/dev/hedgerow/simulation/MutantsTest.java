@@ -101,7 +101,10 @@ final class MutantsTest {
     @Test
     void leaderWithoutTheClaimsOfLoadsIsNoticed() throws Exception {
         assertFails(
-                new Mutant("store.cluster.Leadership", "CommitTimestamp.ZERO", "replica.visible()"),
+                new Mutant(
+                        "store.cluster.Leadership",
+                        "CommitTimestamp.ZERO),",
+                        "replica.visible()),"),
                 ReplicatedTransactionsTest.class,
                 "nextLeaderKeepsTheClaimOfABulkLoad",
                 "to raise a throwable");
@@ -244,5 +247,14 @@ final class MutantsTest {
                 SeveralGroupsTest.class,
                 "K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries",
                 "the counter");
+    }
+
+    @Test
+    void K11_repeatedDeletionOfRecordsIsNoticed() throws Exception {
+        assertFails(
+                new Mutant("store.group.IntentRecovery", "deleted = stamp;", ""),
+                SeveralGroupsTest.class,
+                "K11_recordIsDeletedOnceWhileAnotherGroupHasNoLeader",
+                "one deletion");
     }
 }

@@ -372,4 +372,19 @@ final class SeveralGroupsTest {
             assertThat(store.ranges()).hasSize(1);
         });
     }
+
+    @Test
+    void K11_recordIsDeletedOnceWhileAnotherGroupHasNoLeader() {
+        play(groups -> {
+            groups.holdAfter(0, 2);
+            increment(groups.store(0), 0, 100);
+            groups.store(0).catchUp();
+            groups.cluster().nodes().forEach(node -> groups.cluster().cutLog(node, 2));
+            groups.sleep(3_000);
+            long entries = groups.entries(0);
+            groups.release();
+            groups.sleep(5_000);
+            assertThat(groups.entries(0)).as("one deletion").isEqualTo(entries + 1);
+        });
+    }
 }

@@ -35,7 +35,7 @@ final class ThreeGroups {
 
     private final Environment outside;
     private final ClusterMachine machine;
-    private final Map<Environment, Integer> opened = new IdentityHashMap<>();
+    private final IdentityHashMap<Environment, Integer> opened = new IdentityHashMap<>();
     private final long[] appended = new long[RaftGroups.GROUPS_MAX];
     private final Map<Integer, Long> limits = new HashMap<>();
 

@@ -300,7 +300,7 @@ final class ReplicaStore implements Store {
             throw HedgerowException.of(
                     Failure.WRONG_STATE, "This node runs alone, so its store has no Raft groups");
         }
-        new RangeMove(keys, group).run(this, cluster.configuration());
+        new RangeMove(keys, group).run(this, cluster::configuration);
     }
 
     @Override

@@ -59,6 +59,9 @@ public final class IntentRecovery {
     /** When this node first saw each intent. One thread owns it. */
     private Map<Intent, Long> seen = Map.of();
 
+    /** The last deletion of records by this node. A scan before it would find them again. */
+    private CommitTimestamp deleted = CommitTimestamp.ZERO;
+
     /**
      * @param snapshots opens a reader at a new read timestamp
      */
@@ -156,6 +159,9 @@ public final class IntentRecovery {
      * none left.
      */
     private void deleteRecords() {
+        if (deleted.isAfter(replica.visible())) {
+            return;
+        }
         for (int group = 0; group < replica.state().groups(); group++) {
             Optional<GroupClient> home = clients.find(group).filter(GroupClient::isLeading);
             if (home.isEmpty()) {
@@ -166,14 +172,11 @@ public final class IntentRecovery {
                 resolved.scan(SystemKeys.records(group), DELETES_MAX, Reader.Direction.ASCENDING)
                         .forEach(record -> deletes.put(record.key(), new Change.Delete()));
             }
-            if (!deletes.isEmpty()) {
-                var _ =
-                        home.get()
-                                .propose(
-                                        Proposal.Reads.NONE,
-                                        new Proposal.Writes(
-                                                deletes, List.of(), Set.of(), List.of(), 0),
-                                        clock.deadline(ATTEMPT_MAX));
+            var writes = new Proposal.Writes(deletes, List.of(), Set.of(), List.of(), 0);
+            if (!deletes.isEmpty()
+                    && home.get().propose(Proposal.Reads.NONE, writes, clock.deadline(ATTEMPT_MAX))
+                            instanceof Verdict.Accepted(var stamp)) {
+                deleted = stamp;
             }
         }
     }

@@ -10,6 +10,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Gives keys to a group. Every node has the rows of all groups in one storage, so a move copies
@@ -23,7 +24,7 @@ public record RangeMove(List<KeyRange> keys, int group) {
     /**
      * @param configuration of the group, if it is new
      */
-    public void run(Store store, byte[] configuration) {
+    public void run(Store store, Supplier<byte[]> configuration) {
         var _ = store.transact(OPTIONS, tx -> addGroup(tx, configuration));
         var _ =
                 store.transact(
@@ -35,7 +36,7 @@ public record RangeMove(List<KeyRange> keys, int group) {
                         });
     }
 
-    private boolean addGroup(Transaction tx, byte[] configuration) {
+    private boolean addGroup(Transaction tx, Supplier<byte[]> configuration) {
         int groups =
                 1
                         + tx.scan(
@@ -52,7 +53,7 @@ public record RangeMove(List<KeyRange> keys, int group) {
         // a group stays, so a move that is invalid must not create one
         boolean isNew = group == groups && moved(tx).isPresent();
         if (isNew) {
-            tx.put(SystemKeys.group(group), configuration);
+            tx.put(SystemKeys.group(group), configuration.get());
         }
         return isNew;
     }

@@ -7,7 +7,7 @@ import dev.hedgerow.store.commit.Intent;
 import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.log.EntryLog.Position;
 import java.util.Collections;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -17,13 +17,14 @@ import java.util.TreeMap;
  *     the intents
  * @param intents by the keys of their records
  */
-public record GroupState(Position applied, CommitTimestamp closed, SortedMap<Key, Intent> intents) {
+public record GroupState(
+        Position applied, CommitTimestamp closed, NavigableMap<Key, Intent> intents) {
     static GroupState at(Position applied) {
-        return new GroupState(applied, applied.stamp(), Collections.emptySortedMap());
+        return new GroupState(applied, applied.stamp(), Collections.emptyNavigableMap());
     }
 
     GroupState after(EntryLog.Entry entry) {
-        SortedMap<Key, Intent> next = intents;
+        NavigableMap<Key, Intent> next = intents;
         if (!entry.prepared().isEmpty() || !entry.resolved().isEmpty()) {
             next = new TreeMap<>(intents);
             for (Intent intent : entry.prepared()) {

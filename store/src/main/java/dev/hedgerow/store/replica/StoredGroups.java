@@ -14,8 +14,8 @@ import dev.hedgerow.store.storage.Storage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -40,7 +40,7 @@ public final class StoredGroups {
         return groups;
     }
 
-    private static SortedMap<Key, Intent> intents(Storage storage, int group) {
+    private static NavigableMap<Key, Intent> intents(Storage storage, int group) {
         var intents = new TreeMap<Key, Intent>();
         byte[] prefix = StorageFormat.intents(group);
         try (var at = storage.cursor()) {

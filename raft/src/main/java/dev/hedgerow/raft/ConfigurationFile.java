@@ -1,0 +1,74 @@
+package dev.hedgerow.raft;
+
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.SizeInBytes;
+
+/**
+ * The file in which Ratis keeps the newest applied members of a group.
+ *
+ * <p>A copy of the store lets a node skip entries of each log, and changes of the members are among
+ * them. Without this file of the same source, the node would count majorities of earlier members.
+ */
+record ConfigurationFile(Path groupFolder) {
+    private Path file() {
+        return groupFolder.resolve("current").resolve("raft-meta.conf");
+    }
+
+    /** Empty if there is no file. */
+    byte[] read() {
+        try {
+            return Files.exists(file()) ? Files.readAllBytes(file()) : new byte[0];
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "%s could not be read".formatted(file()));
+        }
+    }
+
+    /**
+     * Takes over newer content. Ratis does not run. A node that is no member yet gets the entry
+     * that adds it.
+     */
+    void install(byte[] content, InstanceId self) {
+        try {
+            var entry = LogEntryProto.parseFrom(content);
+            if (!contains(entry.getConfigurationEntry(), self)
+                    || entry.getIndex() <= LogEntryProto.parseFrom(read()).getIndex()) {
+                return;
+            }
+            if (!Files.isDirectory(groupFolder)) {
+                format();
+            }
+            VoteFile.write(file(), content);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "%s could not be written".formatted(file()));
+        }
+    }
+
+    private static boolean contains(RaftConfigurationProto members, InstanceId node) {
+        return Stream.of(
+                        members.getPeersList(),
+                        members.getOldPeersList(),
+                        members.getListenersList())
+                .flatMap(List::stream)
+                .anyMatch(peer -> peer.getId().toStringUtf8().equals(node.value()));
+    }
+
+    private void format() throws IOException {
+        try (var storage =
+                RaftStorage.newBuilder()
+                        .setDirectory(groupFolder.toFile())
+                        .setOption(RaftStorage.StartupOption.FORMAT)
+                        .setStorageFreeSpaceMin(SizeInBytes.ZERO)
+                        .build()) {
+            storage.initialize();
+        }
+    }
+}
