@@ -3,9 +3,9 @@ package dev.hedgerow.simulation;
 import static dev.hedgerow.simulation.ThreeGroups.ROWS;
 import static dev.hedgerow.simulation.ThreeGroups.increment;
 import static dev.hedgerow.simulation.ThreeGroups.play;
+import static dev.hedgerow.simulation.ThreeGroups.rowValues;
 import static dev.hedgerow.simulation.ThreeGroups.rows;
 import static dev.hedgerow.simulation.ThreeGroups.value;
-import static dev.hedgerow.simulation.ThreeGroups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +36,7 @@ final class SeveralGroupsTest {
             var start = ChangePosition.after(increment(groups.store(0), 1));
             groups.holdAfter(1, 1);
             increment(groups.store(0), 0, 100);
-            var read = groups.call(() -> values(groups.store(2), 0, 100));
+            var read = groups.call(() -> rowValues(groups.store(2), 0, 100));
             var feed = groups.call(() -> groups.store(1).changes(rows(0, 300), start, 10));
             groups.sleep(100);
             groups.release();
@@ -82,7 +82,7 @@ final class SeveralGroupsTest {
             groups.sleep(1_000);
             groups.cluster().crash(groups.node(1));
             groups.release();
-            assertThat(values(groups.store(2), 0, 100)).as("both rows").containsExactly(1L, 1L);
+            assertThat(rowValues(groups.store(2), 0, 100)).as("both rows").containsExactly(1L, 1L);
         });
     }
 
@@ -96,7 +96,7 @@ final class SeveralGroupsTest {
             groups.release();
             groups.sleep(3_000);
             increment(groups.store(0), 200);
-            assertThat(values(groups.store(0), 100, 200)).containsExactly(0L, 1L);
+            assertThat(rowValues(groups.store(0), 100, 200)).containsExactly(0L, 1L);
         });
     }
 
@@ -108,7 +108,7 @@ final class SeveralGroupsTest {
             groups.sleep(2_000);
             groups.release();
             slow.await();
-            assertThat(values(groups.store(0), 0, 100, 200))
+            assertThat(rowValues(groups.store(0), 0, 100, 200))
                     .as("all rows")
                     .containsExactly(1L, 1L, 1L);
         });
@@ -154,7 +154,7 @@ final class SeveralGroupsTest {
             increment(groups.store(0), 100);
             CommitTimestamp first = increment(groups.store(0), 100);
             groups.lead(0, 2);
-            assertThat(values(groups.store(2), 100))
+            assertThat(rowValues(groups.store(2), 100))
                     .as("the acknowledged writes")
                     .containsExactly(2L);
             assertThat(increment(groups.store(2), 200)).isGreaterThan(first);
@@ -178,7 +178,7 @@ final class SeveralGroupsTest {
         play(groups -> {
             groups.cluster().cutLog(groups.node(0), 2);
             increment(groups.store(2), 200);
-            var read = groups.call(() -> values(groups.store(0), 0, 200));
+            var read = groups.call(() -> rowValues(groups.store(0), 0, 200));
             groups.sleep(100);
             groups.cluster().repair();
             assertThat(read.await()).as("the acknowledged write").containsExactly(0L, 1L);
@@ -191,7 +191,7 @@ final class SeveralGroupsTest {
             groups.holdAfter(1, 0);
             var _ = groups.call(() -> increment(groups.store(1), 100));
             groups.sleep(100);
-            var read = groups.call(() -> values(groups.store(2), 100));
+            var read = groups.call(() -> rowValues(groups.store(2), 100));
             groups.sleep(100);
             groups.release();
             assertThat(read.await()).as("the write before the timestamp").containsExactly(1L);
@@ -210,7 +210,7 @@ final class SeveralGroupsTest {
             groups.lead(2, 1);
             var again = groups.store(2).transact(options, tx -> increment(tx, 100));
             assertThat(again.stamp()).isEqualTo(first.stamp());
-            assertThat(values(groups.store(1), 0, 100)).containsExactly(1L, 0L);
+            assertThat(rowValues(groups.store(1), 0, 100)).containsExactly(1L, 0L);
         });
     }
 
@@ -256,14 +256,14 @@ final class SeveralGroupsTest {
             groups.cluster().cutLog(groups.node(2), 1);
             increment(groups.store(0), 100);
             groups.store(0).move(List.of(rows(100, 150)), 2);
-            var read = groups.call(() -> values(groups.store(2), 100));
+            var read = groups.call(() -> rowValues(groups.store(2), 100));
             groups.sleep(20);
             var write = groups.call(() -> increment(groups.store(0), 100));
             groups.sleep(100);
             groups.cluster().repair();
             write.await();
             assertThat(read.await()).as("the counter").containsExactly(2L);
-            assertThat(values(groups.store(2), 100)).as("the counter").containsExactly(3L);
+            assertThat(rowValues(groups.store(2), 100)).as("the counter").containsExactly(3L);
             try (var then = groups.store(2).snapshot(first)) {
                 assertThat(value(then, 100)).isEqualTo(1);
             }
@@ -279,7 +279,7 @@ final class SeveralGroupsTest {
                                     groups.store(node).transact(ONCE, tx -> increment(tx, 0, 100))))
                     .toList()
                     .forEach(Task::await);
-            assertThat(values(groups.store(0), 0, 100)).containsOnly(3L);
+            assertThat(rowValues(groups.store(0), 0, 100)).containsOnly(3L);
         });
     }
 
@@ -305,8 +305,8 @@ final class SeveralGroupsTest {
             groups.cluster().nodes().forEach(node -> groups.cluster().cutLog(node, 2));
             groups.sleep(3_000);
             increment(groups.store(2), 0, 100);
-            assertThat(values(groups.store(2), 0, 100)).containsOnly(1L);
-            assertThatThrownBy(() -> values(groups.store(0), 200))
+            assertThat(rowValues(groups.store(2), 0, 100)).containsOnly(1L);
+            assertThatThrownBy(() -> rowValues(groups.store(0), 200))
                     .hasMessageContaining("Group 2 has no leader");
         });
     }
@@ -340,7 +340,7 @@ final class SeveralGroupsTest {
                         });
             }
             increment(groups.store(1), 150, 200, 240);
-            assertThat(values(groups.store(2), 150, 200, 240)).containsOnly(11L);
+            assertThat(rowValues(groups.store(2), 150, 200, 240)).containsOnly(11L);
         });
     }
 
@@ -352,7 +352,7 @@ final class SeveralGroupsTest {
             groups.sleep(2_000);
             assertThat(store.checksum(store.lastCommitted()).rows()).isEqualTo(rows - 1);
             long entries = IntStream.range(0, 3).mapToLong(groups::entries).sum();
-            assertThat(values(store, 0, 100, 200)).containsOnly(1L);
+            assertThat(rowValues(store, 0, 100, 200)).containsOnly(1L);
             groups.sleep(10_000);
             assertThat(IntStream.range(0, 3).mapToLong(groups::entries).sum()).isEqualTo(entries);
         });

@@ -93,7 +93,7 @@ final class ThreeGroups {
         return reader.get(ROWS.key(row)).map(Transaction::counter).orElse(0L);
     }
 
-    static List<Long> values(Store store, int... rows) {
+    static List<Long> rowValues(Store store, int... rows) {
         return store.transact(tx -> IntStream.of(rows).mapToObj(row -> value(tx, row)).toList());
     }
 
