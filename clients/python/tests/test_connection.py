@@ -99,6 +99,14 @@ def test_next_node_answers(node: Node) -> None:
         assert db.graphs() is not None
 
 
+def test_call_leaves_a_node_that_answers_nothing(node: Node) -> None:
+    # as for a stopped process, the kernel accepts the connections
+    with socket.create_server(("127.0.0.1", 0)) as stopped:
+        urls = [f"http://127.0.0.1:{stopped.getsockname()[1]}", node.url]
+        with hedgerow.connect(urls, token=(node.data / "token").read_text()) as db:
+            assert db.graphs() is not None
+
+
 @contextmanager
 def _proxy(node: Node) -> Iterator[tuple[str, list[bytes]]]:
     """Forwards connections to the node, and loses the response to the first write.

@@ -8,7 +8,7 @@ import time
 import uuid
 import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing
+from contextlib import closing, nullcontext
 from dataclasses import dataclass, field
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
@@ -16,6 +16,7 @@ from urllib.parse import quote
 import httpx
 
 from ._address import Address
+from ._health import HealthCheck
 from ._tls import context
 from .errors import HedgerowError, NodeError, UnavailableError, error_of
 
@@ -25,6 +26,8 @@ T = TypeVar("T")
 _REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded"})
 _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
+#: How long a branch stays locked for the load of a node that is lost, in seconds.
+_LOST_LOCK_MAX = 25.0
 
 
 class IncompleteResponseError(UnavailableError):
@@ -89,6 +92,7 @@ class Transport:
             timeout=httpx.Timeout(None, connect=5),
             transport=httpx.HTTPTransport(verify=context(address), socket_options=_keep_alive()),
         )
+        self._checks = {url: HealthCheck(self._http, url) for url in address.urls}
         # In a notebook, people rarely close a client.
         self.close = weakref.finalize(self, self._http.close)
 
@@ -111,48 +115,56 @@ class Transport:
         ``read`` closes the response, now or later. If the response ends too early while ``read``
         runs, the call is repeated as a whole.
         """
-        deadline: float | None = None
+        first_failure: float | None = None
         pause = _FIRST_PAUSE
         tried = 0
-        arrived = False
+        arrived = was_lost = False
         while True:
             tried += 1
             node = self._node
             url = self.address.urls[node % len(self.address.urls)]
             try:
-                response = self._http.send(self._request(url, call), stream=True)
-                self._reached = arrived = True
-                if not response.is_success:
-                    with closing(response):
-                        raise _problem(response, call)
-                return read(response)
+                # without another node, a call waits for this one even if it is stopped
+                with self._checks[url].during_call() if len(self._checks) > 1 else nullcontext():
+                    response = self._http.send(self._request(url, call), stream=True)
+                    self._reached = arrived = True
+                    if not response.is_success:
+                        with closing(response):
+                            raise _problem(response, call)
+                    return read(response)
             except (httpx.TransportError, IncompleteResponseError) as error:
                 refused = isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout))
                 arrived = arrived or not refused
+                was_lost = was_lost or not refused
                 failure = self._lost(url, call, arrived, error)
                 if refused and not self._reached and tried >= len(self.address.urls):
                     raise failure from error
             except HedgerowError as error:
-                if not self._is_repeatable(error.code, call):
+                if not self._is_repeatable(error.code, call, was_lost):
                     raise
                 failure = error
             now = time.monotonic()
-            deadline = deadline or now + self._retry_seconds
+            self._node = node + 1
+            first_failure = first_failure or now
+            deadline = first_failure + self._retry_seconds
+            if failure.code == "locked":
+                deadline += _LOST_LOCK_MAX
             if now >= deadline:
                 raise failure
-            self._node = node + 1
             if tried % len(self.address.urls) == 0:  # else another node may answer at once
                 time.sleep(min(pause, max(0.0, deadline - now)))
                 pause = min(2 * pause, _LONGEST_PAUSE)
 
-    def _is_repeatable(self, code: str, call: Call) -> bool:
+    def _is_repeatable(self, code: str, call: Call, was_lost: bool) -> bool:
         """Whether the same call may have another outcome soon.
 
-        If the leader of a cluster has a full disk, another member takes over.
+        If the leader of a cluster has a full disk, another member takes over. After a lost
+        connection, a lock can be that of the earlier attempt.
         """
         return (
             code in _REPEATABLE
             or (code == "disk_full" and len(self.address.urls) > 1)
+            or (code == "locked" and was_lost)
             or (code == "outcome_unknown" and call.key is not None)
         )
 
@@ -172,6 +184,7 @@ class Transport:
             json=call.body() if callable(call.body) else call.body,
             data=dict(call.fields) or None,
             files=files or None,
+            extensions={"trace": self._checks[url].trace},
         )
 
     def _lost(self, url: str, call: Call, arrived: bool, error: Exception) -> HedgerowError:

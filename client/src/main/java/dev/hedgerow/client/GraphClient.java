@@ -153,8 +153,7 @@ public final class GraphClient {
     /** The same for a merge that may take long. */
     public WriteResult merge(History.Merge merge, Consumer<Operation.Progress> progress) {
         var request = transport.withKey(transport.request(path("/merge")), null);
-        return LongRunningCall.await(
-                transport, Transport.posting(request, merge), "merge", progress);
+        return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
     }
 
     /**
@@ -163,8 +162,7 @@ public final class GraphClient {
      */
     public WriteResult restore(History.Restore restore, Consumer<Operation.Progress> progress) {
         var request = transport.withKey(transport.request(path("/restore")), null);
-        return LongRunningCall.await(
-                transport, Transport.posting(request, restore), "restore", progress);
+        return LongRunningCall.await(transport, Transport.posting(request, restore), progress);
     }
 
     /** Asks for the merge of a branch, for callers that may not merge it themselves. */
@@ -210,8 +208,7 @@ public final class GraphClient {
             String id, Review.Merge merge, Consumer<Operation.Progress> progress) {
         String path = path("/reviews/" + Paths.segment(id) + "/merge");
         var request = transport.withKey(transport.request(path), null);
-        return LongRunningCall.await(
-                transport, Transport.posting(request, merge), "merge", progress);
+        return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
     }
 
     /** Opens a review that undoes the merge of another one. */

@@ -22,8 +22,8 @@ public final class HedgerowClient {
     }
 
     /**
-     * @param patience how long a call is repeated after a lost connection or a temporary error of
-     *     the node
+     * @param patience how long a call is repeated after its first failure: a lost connection or a
+     *     temporary error of the node
      */
     public static HedgerowClient connect(
             Address address, Environment environment, Duration patience) {

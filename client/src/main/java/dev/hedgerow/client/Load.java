@@ -134,7 +134,7 @@ public record Load(
                         .withKey(transport.request(path), key)
                         .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
                         .POST(BodyPublishers.fromPublisher(body, total));
-        return LongRunningCall.await(transport, request, "load", listener::working);
+        return LongRunningCall.await(transport, request, listener::working);
     }
 
     /**

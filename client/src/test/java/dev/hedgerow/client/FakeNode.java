@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 
 /** A server with prepared responses that records its requests. */
@@ -18,10 +19,13 @@ final class FakeNode implements AutoCloseable {
     private final HttpServer server;
     private final Deque<Reply> replies = new ArrayDeque<>();
     final List<Call> calls = new ArrayList<>();
+    private volatile CountDownLatch healthChecks = new CountDownLatch(0);
+    private volatile boolean stops;
 
     FakeNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
+        server.createContext("/healthz", this::answerHealthCheck);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
@@ -32,8 +36,28 @@ final class FakeNode implements AutoCloseable {
         return this;
     }
 
+    /** Holds the next responses until two health checks have got an answer. */
+    FakeNode slow() {
+        healthChecks = new CountDownLatch(2);
+        return this;
+    }
+
+    /** Stops after the next response, which stays incomplete. No connection is closed. */
+    FakeNode stopsInResponse() {
+        stops = true;
+        return this;
+    }
+
     URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    private void answerHealthCheck(HttpExchange exchange) throws IOException {
+        if (!stops) {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+            healthChecks.countDown();
+        }
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -45,6 +69,11 @@ final class FakeNode implements AutoCloseable {
                         header(exchange, "Authorization"),
                         header(exchange, "Content-Type"),
                         body));
+        try {
+            healthChecks.await();
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
         Reply reply = replies.removeFirst();
         if (reply.status() == 0) {
             exchange.close();
@@ -53,6 +82,12 @@ final class FakeNode implements AutoCloseable {
         byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", reply.type());
         exchange.getResponseHeaders().set("Hedgerow-Commit", "co_0000000000001");
+        if (stops) {
+            exchange.sendResponseHeaders(reply.status(), bytes.length + 1L);
+            exchange.getResponseBody().write(bytes);
+            exchange.getResponseBody().flush();
+            return;
+        }
         exchange.sendResponseHeaders(reply.status(), bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();

@@ -66,6 +66,7 @@ public final class Cluster {
     private final CompletableFuture<HedgerowException> failure = new CompletableFuture<>();
     private @Nullable ClusterRecords records;
     private @Nullable MemberRequests members;
+    private @Nullable MemberChecks checks;
 
     private Cluster(
             Path data,
@@ -145,6 +146,7 @@ public final class Cluster {
                             new MemberChecks(
                                     store, data, requests, environment.clock(), failure::complete);
                     checked.start(environment.threads());
+                    checks = checked;
                     return checked;
                 }
             } catch (RuntimeException | Error e) {
@@ -320,29 +322,32 @@ public final class Cluster {
     }
 
     private ClusterRecords records() {
-        ClusterRecords opened = records;
-        if (opened == null) {
-            throw notReady();
-        }
-        return opened;
+        return opened(records);
     }
 
     MemberRequests requests() {
-        MemberRequests opened = members;
-        if (opened == null) {
-            throw notReady();
-        }
-        return opened;
+        return opened(members);
     }
 
-    private static HedgerowException notReady() {
-        return HedgerowException.of(
-                Failure.NOT_READY, "The node is starting; try again in a moment");
+    private static <T> T opened(@Nullable T part) {
+        if (part == null) {
+            throw HedgerowException.of(
+                    Failure.NOT_READY, "The node is starting; try again in a moment");
+        }
+        return part;
     }
 
     /** What this node knows about its cluster now, for metrics. */
     public ClusterStatus status() {
         return ClusterStatus.of(requests().groups(), records().store());
+    }
+
+    /**
+     * How long a read on this node waits for the commits of all groups, as of the last second. It
+     * grows while this node reaches no leader, or does not follow the log. The call does not block.
+     */
+    public Duration lag() {
+        return opened(checks).lag();
     }
 
     /** The members, as the leader knows them. */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param term of the replicated log; grows with every election
  * @param committed the newest entry that a majority has
  * @param applied the newest entry that this node has applied
- * @param leadership what this node does as the leader; {@link Store.Leadership#NONE} elsewhere
+ * @param leadership what this node does as a leader
  * @param voters the number of voting members
  * @param learners the number of members with a copy only
  * @param silent the members that do not answer; only the leader knows them

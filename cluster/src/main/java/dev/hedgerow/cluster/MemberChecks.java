@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The store of a member, with periodic checks of its groups and its disk.
+ * The store of a member, with periodic checks of its groups, its lag and its disk.
  *
  * <p>The node gives up the leadership while the disk of this node is full. The others could write,
  * but only a leader with room accepts writes. Without any room, the node cannot vote either, and
@@ -35,6 +35,7 @@ final class MemberChecks extends ForwardingStore {
     private final MemberRequests members;
     private final Clock clock;
     private final Consumer<HedgerowException> failed;
+    private final ReplicaLag lag;
     private volatile boolean isClosed;
 
     /**
@@ -51,6 +52,7 @@ final class MemberChecks extends ForwardingStore {
         this.members = members;
         this.clock = clock;
         this.failed = failed;
+        lag = new ReplicaLag(store, clock);
     }
 
     /** The free space for the files of a node, in bytes. */
@@ -66,6 +68,19 @@ final class MemberChecks extends ForwardingStore {
     void start(Threads threads) {
         threads.start("cluster-disk", this::checkDisk);
         threads.start("cluster-groups", this::checkGroups);
+        threads.start("cluster-lag", this::checkLag);
+    }
+
+    /** See {@link Cluster#lag}. */
+    Duration lag() {
+        return lag.get();
+    }
+
+    private void checkLag() {
+        while (!isClosed) {
+            lag.probe();
+            clock.sleep(INTERVAL);
+        }
     }
 
     private void checkGroups() {

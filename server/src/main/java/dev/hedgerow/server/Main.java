@@ -36,6 +36,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,10 @@ import java.util.function.Function;
  */
 public final class Main {
     private static final Limits LIMITS = Limits.DEFAULT;
+
+    /** A member that is further behind reports that it is not ready. */
+    private static final Duration LAG_MAX = Duration.ofSeconds(1);
+
     private static final System.Logger LOG = System.getLogger(Main.class.getName());
 
     private static final String CONFIG_HELP =
@@ -379,7 +384,18 @@ public final class Main {
                             ? Readiness.Check.passed("dynamodb")
                             : new Readiness.Check("dynamodb", false, "the port is not open yet"));
         }
+        node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);
         return checks;
+    }
+
+    private static Readiness.Check clusterCheck(Duration lag) {
+        return lag.compareTo(LAG_MAX) <= 0
+                ? Readiness.Check.passed("cluster")
+                : new Readiness.Check(
+                        "cluster",
+                        false,
+                        "reads wait for %d ms: the node reaches no leader, or is behind; see 'hedgerow cluster status' on another node"
+                                .formatted(lag.toMillis()));
     }
 
     private Version version() {

@@ -188,10 +188,12 @@ public interface Store extends AutoCloseable {
      * @param leads whether this node leads
      * @param hasLease whether it can answer reads
      * @param sessions the number of nodes that send it transactions
+     * @param intents the unresolved intents of all groups that this node leads; the other values
+     *     are those of the system group
      */
-    record Leadership(boolean leads, boolean hasLease, int sessions) {
+    record Leadership(boolean leads, boolean hasLease, int sessions, int intents) {
         /** Of a node that does not lead. */
-        public static final Leadership NONE = new Leadership(false, false, 0);
+        public static final Leadership NONE = new Leadership(false, false, 0, 0);
     }
 
     /**

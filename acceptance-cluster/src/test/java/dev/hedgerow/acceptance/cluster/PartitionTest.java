@@ -1,12 +1,14 @@
 package dev.hedgerow.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.Node;
 import dev.hedgerow.client.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -184,11 +186,19 @@ final class PartitionTest {
         }
         assertThat(answers).extracting(Task::await).containsOnly(Failure.NOT_READY.code());
         assertThat(Duration.ofNanos(ENVIRONMENT.clock().nanos() - begin)).isLessThan(REFUSAL_MAX);
+        for (int node = 0; node < PackagedCluster.size(); node++) {
+            assertThatThrownBy(only(node).node()::ready).hasMessageContaining("not ready: cluster");
+        }
         network.heal();
         for (int node = 0; node < PackagedCluster.size(); node++) {
             assertThat(read(any(node).graph("majorities"))).isEqualTo("1");
         }
         write(any(2).graph("majorities"), 3);
+        for (PackagedNode node : cluster.nodes()) {
+            assertThat(node.client(PATIENCE).node().ready().checks())
+                    .extracting(Node.Check::name)
+                    .contains("cluster");
+        }
     }
 
     @Test

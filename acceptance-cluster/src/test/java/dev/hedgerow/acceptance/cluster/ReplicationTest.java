@@ -83,6 +83,7 @@ class ReplicationTest {
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(node(1), "cluster", "verify");
         assertThat(verified.out()).contains("All members have the same data");
+        assertClientLeavesAStoppedNode();
         int killed = cluster.leader(0);
         String removed = cluster.id(killed);
         node(killed).kill();
@@ -118,6 +119,15 @@ class ReplicationTest {
         int leader = cluster.leader(last);
         node(leader).kill();
         assertNodeWithoutAMajoritySaysSo(other + last - leader);
+    }
+
+    private void assertClientLeavesAStoppedNode() {
+        GraphClient towns = client(2).graph("towns1");
+        assertThat(count(towns)).isEqualTo(1);
+        node(2).pause();
+        write(towns, "stopped");
+        node(2).resume();
+        assertThat(count(client(2).graph("towns1"))).isEqualTo(2);
     }
 
     private void assertReplacementSucceeds(int node) {

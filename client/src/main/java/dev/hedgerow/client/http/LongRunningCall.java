@@ -3,41 +3,40 @@ package dev.hedgerow.client.http;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
-import dev.hedgerow.kernel.Failure;
+import java.io.EOFException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.function.Consumer;
 
-/** Waits for a long write and reports its progress. */
+/**
+ * Waits for a long write and reports its progress. If its node is lost, the write begins again with
+ * the same key.
+ */
 public final class LongRunningCall {
     private LongRunningCall() {}
 
-    /**
-     * Sends the request and waits.
-     *
-     * @param what the action, for messages
-     */
+    /** Sends the request and waits. */
     public static WriteResult await(
             Transport transport,
             HttpRequest.Builder request,
-            String what,
             Consumer<Operation.Progress> progress) {
-        HttpResponse<InputStream> response =
-                transport.stream(request.setHeader("Accept", "text/event-stream"));
-        if (!Transport.header(response, "Content-Type").orElse("").startsWith("text/event")) {
-            return transport.read(response, WriteResult.class);
-        }
+        return transport.call(
+                request.setHeader("Accept", "text/event-stream"),
+                response ->
+                        Transport.header(response, "Content-Type")
+                                        .orElse("")
+                                        .startsWith("text/event")
+                                ? readEvents(response, progress)
+                                : transport.json(WriteResult.class).read(response));
+    }
+
+    private static WriteResult readEvents(
+            HttpResponse<InputStream> response, Consumer<Operation.Progress> progress)
+            throws IOException {
         try (Events events = new Events(response.body())) {
-            while (true) {
-                Events.Event event = events.next();
-                if (event == null) {
-                    throw ClientException.local(
-                            Failure.OUTCOME_UNKNOWN,
-                            "The connection was lost while the node was working: repeat the %s"
-                                            .formatted(what)
-                                    + " with the same key to learn its outcome");
-                }
+            for (Events.Event event = events.next(); event != null; event = events.next()) {
                 switch (event.name()) {
                     case "progress" -> progress.accept(event.read(Operation.Progress.class));
                     case "written" -> {
@@ -47,6 +46,7 @@ public final class LongRunningCall {
                     default -> {}
                 }
             }
+            throw new EOFException("The events ended before the outcome");
         }
     }
 }

@@ -25,9 +25,9 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Sends calls and parses responses. After a lost connection, or if the node asks for it, the call
- * is repeated with the same idempotency key until the time limit, on the next node of the cluster
- * if there are several URLs. If the first connection to each of them is refused, the call fails at
- * once.
+ * is repeated with the same idempotency key, on the next node of the cluster if there are several
+ * URLs. The time limit begins with the first failure. If the first connection to each node is
+ * refused, the call fails at once.
  */
 public final class Transport {
     private static final Set<String> REPEATABLE =
@@ -43,16 +43,26 @@ public final class Transport {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+    /** How long a branch stays locked for the load of a node that is lost. */
+    private static final Duration LOST_LOCK_MAX = Duration.ofSeconds(25);
+
     private static final long LONGEST_PROBLEM = 1 << 20;
 
     private final Address address;
     private final Environment environment;
     private final Duration patience;
     private final HttpClient http;
+    private final HealthChecks healthChecks;
     private volatile boolean reached;
 
     /** The index of the URL that answered last. */
     private volatile int current;
+
+    /** Reads a response. An {@link IOException} repeats the call. */
+    interface ResponseReader<T> {
+        T read(HttpResponse<InputStream> response) throws IOException;
+    }
 
     public Transport(Address address, Environment environment, Duration patience) {
         this.address = address;
@@ -66,6 +76,7 @@ public final class Transport {
             client.sslContext(CertificateCheck.context(address.trust()));
         }
         this.http = client.build();
+        this.healthChecks = new HealthChecks(http, environment);
     }
 
     public Address address() {
@@ -73,16 +84,16 @@ public final class Transport {
     }
 
     public <T> T get(String path, Class<T> type) {
-        return read(stream(request(path).GET().header("Accept", "application/json")), type);
+        return call(request(path).GET().header("Accept", "application/json"), json(type));
     }
 
     /** Sends a write with an idempotency key, which is generated when null. */
     public <T> T post(String path, @Nullable Object body, @Nullable String key, Class<T> type) {
-        return read(stream(withKey(posting(request(path), body), key)), type);
+        return call(withKey(posting(request(path), body), key), json(type));
     }
 
     public <T> T delete(String path, @Nullable String key, Class<T> type) {
-        return read(stream(withKey(request(path).DELETE(), key)), type);
+        return call(withKey(request(path).DELETE(), key), json(type));
     }
 
     public HttpRequest.Builder request(String path) {
@@ -109,7 +120,12 @@ public final class Transport {
 
     /** The body of a successful response. The caller closes it. */
     public HttpResponse<InputStream> stream(HttpRequest.Builder builder) {
-        return send(builder, response -> response.statusCode() / 100 == 2);
+        return call(builder, response -> response);
+    }
+
+    /** What the reader makes of a successful response. */
+    <T> T call(HttpRequest.Builder builder, ResponseReader<T> reader) {
+        return send(builder, response -> response.statusCode() / 100 == 2, reader);
     }
 
     /**
@@ -119,64 +135,87 @@ public final class Transport {
     public HttpResponse<InputStream> exchange(HttpRequest.Builder builder) {
         return send(
                 builder,
-                response -> header(response, "Content-Type").filter(PROBLEM::equals).isEmpty());
+                response -> header(response, "Content-Type").filter(PROBLEM::equals).isEmpty(),
+                response -> response);
     }
 
-    private HttpResponse<InputStream> send(
-            HttpRequest.Builder builder, Predicate<HttpResponse<?>> isAnswer) {
+    private <T> T send(
+            HttpRequest.Builder builder,
+            Predicate<HttpResponse<?>> isAnswer,
+            ResponseReader<T> reader) {
         String path = pathOf(builder.build().uri());
-        int tried = 0;
-        var deadline = environment.clock().deadline(patience);
+        long firstFailure = 0;
+        boolean wasLost = false;
         Duration pause = FIRST_PAUSE;
-        while (true) {
+        for (int tried = 1; ; tried++) {
             ClientException failure;
             int node = current;
-            tried++;
+            URI url = address.urls().get(node);
+            HttpRequest request = builder.uri(URI.create(url + path)).build();
             try {
-                HttpRequest request =
-                        builder.uri(URI.create(address.urls().get(node) + path)).build();
-                HttpResponse<InputStream> response =
-                        http.send(request, BodyHandlers.ofInputStream());
+                HttpResponse<InputStream> response = sendOnce(url, request);
                 reached = true;
                 if (isAnswer.test(response)) {
-                    return response;
+                    return reader.read(response);
                 }
-                failure = problem(response);
-                if (!isRepeatable(failure, request)) {
-                    throw failure;
+                throw problem(response);
+            } catch (ClientException e) {
+                if (!isRepeatable(e, request, wasLost)) {
+                    throw e;
                 }
+                failure = e;
             } catch (IOException e) {
-                failure = lost(address.urls().get(node), e);
+                failure = lost(url, e);
                 boolean isPermanent = e instanceof ConnectException || isRefusedByTls(e);
                 if (isPermanent && !reached && tried >= address.urls().size()) {
                     throw failure;
                 }
+                wasLost |= !isPermanent;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw ClientException.local(Failure.CANCELLED, "The call was interrupted", e);
             }
-            if (deadline.passed(environment.clock())) {
+            current = (node + 1) % address.urls().size();
+            long now = environment.clock().nanos();
+            firstFailure = tried == 1 ? now : firstFailure;
+            if (Duration.ofNanos(now - firstFailure).compareTo(limit(failure)) >= 0) {
                 throw failure;
             }
-            current = (node + 1) % address.urls().size();
-            if (tried % address.urls().size() != 0) {
-                // another node may answer at once
-                continue;
+            // until then, another node may answer at once
+            if (tried % address.urls().size() == 0) {
+                environment.clock().sleep(pause);
+                pause = pause.multipliedBy(2);
+                pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
             }
-            environment.clock().sleep(pause);
-            pause = pause.multipliedBy(2);
-            pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
         }
+    }
+
+    private Duration limit(ClientException failure) {
+        return failure.code().equals(Failure.LOCKED.code())
+                ? patience.plus(LOST_LOCK_MAX)
+                : patience;
+    }
+
+    /** Without another node, a call waits for this one even if it is stopped. */
+    private HttpResponse<InputStream> sendOnce(URI node, HttpRequest request)
+            throws IOException, InterruptedException {
+        return address.urls().size() > 1
+                ? healthChecks.send(node, request)
+                : http.send(request, BodyHandlers.ofInputStream());
     }
 
     /**
      * Whether the same request may have another outcome soon. If the leader of a cluster has a full
      * disk, another member takes over.
+     *
+     * @param wasLost whether an earlier attempt can have begun on a node that is lost. Then the
+     *     lock can be that of this attempt.
      */
-    private boolean isRepeatable(ClientException failure, HttpRequest request) {
+    private boolean isRepeatable(ClientException failure, HttpRequest request, boolean wasLost) {
         String code = failure.code();
         return REPEATABLE.contains(code)
                 || (code.equals(Failure.DISK_FULL.code()) && address.urls().size() > 1)
+                || (code.equals(Failure.LOCKED.code()) && wasLost)
                 || (code.equals(Failure.OUTCOME_UNKNOWN.code())
                         && request.headers().firstValue(KEY).isPresent());
     }
@@ -186,16 +225,14 @@ public final class Transport {
         return request.toString().substring(address.url().toString().length());
     }
 
-    <T> T read(HttpResponse<InputStream> response, Class<T> type) {
-        try (InputStream body = response.body()) {
-            return Json.MAPPER.readValue(body, type);
-        } catch (IOException | JacksonException e) {
-            throw ClientException.local(
-                    Failure.OUTCOME_UNKNOWN,
-                    "The response of the node is incomplete: repeat the call with the same key to"
-                            + " learn its outcome",
-                    e);
-        }
+    <T> ResponseReader<T> json(Class<T> type) {
+        return response -> {
+            try (InputStream body = response.body()) {
+                return Json.MAPPER.readValue(body.readAllBytes(), type);
+            } catch (JacksonException _) {
+                throw ClientException.of(response.statusCode(), foreign(response.statusCode()));
+            }
+        };
     }
 
     /** Whether TLS cannot work with this node, so that another attempt has no use. */
@@ -241,7 +278,10 @@ public final class Transport {
                     cause);
         }
         return ClientException.local(
-                Failure.OUTCOME_UNKNOWN, "The connection to %s was lost".formatted(url), cause);
+                Failure.OUTCOME_UNKNOWN,
+                "The connection to %s was lost: repeat a write with the same key to learn its outcome"
+                        .formatted(url),
+                cause);
     }
 
     private ClientException problem(HttpResponse<InputStream> response) {

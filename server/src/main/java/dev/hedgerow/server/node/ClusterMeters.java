@@ -27,6 +27,14 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
                 "apply.lag",
                 "Committed log entries that this node has not applied",
                 ClusterStatus::lag);
+        gauge(
+                "read.lag.seconds",
+                "How long a read on this node waits for the leaders and their commits",
+                _ -> cluster.lag().toNanos() / 1e9);
+        gauge(
+                "intents",
+                "Transactions across groups that are prepared in the groups that this node leads, and not resolved",
+                status -> status.leadership().intents());
         gauge("groups", "Raft groups", ClusterStatus::groups);
         gauge("groups.led", "Raft groups that this node leads", ClusterStatus::groupsLed);
         gauge("voters", "Voting members", ClusterStatus::voters);

@@ -215,6 +215,11 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::id);
     }
 
+    /** See {@link Cluster#lag}; empty if the node runs alone. */
+    public Optional<Duration> lag() {
+        return cluster.map(Cluster::lag);
+    }
+
     /** Calls this when the node cannot go on as a member of its cluster. The process must end. */
     public void whenFailed(Consumer<HedgerowException> end) {
         cluster.ifPresent(member -> member.whenFailed(end));

@@ -188,6 +188,8 @@ final class ClusterCachesTest {
             assertThat(metric(each, "term")).isPositive();
             assertThat(metric(each, "log_committed")).isPositive();
             assertThat(metric(each, "apply_lag")).isBetween(0.0, 100.0);
+            assertThat(metric(each, "read_lag_seconds")).isPositive();
+            assertThat(metric(each, "intents")).isZero();
             assertThat(metric(each, "lease")).isEqualTo(metric(each, "leads"));
             assertThat(metric(each, "sessions")).isEqualTo(metric(each, "leads") * NODES);
             leaders += metric(each, "leads");

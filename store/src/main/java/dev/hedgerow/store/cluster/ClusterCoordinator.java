@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Transactions on a node of a cluster. The function of a transaction runs on this node, at a
@@ -133,7 +134,16 @@ public final class ClusterCoordinator implements TransactionCoordinator {
 
     /** What this node does as the leader. */
     public Store.Leadership leadership() {
-        return system.leadership().map(Leadership::status).orElse(Store.Leadership.NONE);
+        ReplicaState state = replica.state();
+        int intents =
+                IntStream.range(0, state.groups())
+                        .filter(group ->
+                                clients.find(group).filter(GroupClient::isLeading).isPresent())
+                        .map(group -> state.group(group).intents().size())
+                        .sum();
+        return system.leadership()
+                .map(here -> here.status(intents))
+                .orElse(new Store.Leadership(false, false, 0, intents));
     }
 
     /** Whether this node leads the cluster. */

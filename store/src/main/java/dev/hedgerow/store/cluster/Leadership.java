@@ -119,10 +119,10 @@ final class Leadership implements Leader {
         heard.put(node, clock.nanos());
     }
 
-    Store.Leadership status() {
+    Store.Leadership status(int intents) {
         lock.lock();
         try {
-            return new Store.Leadership(true, lease.isValid(term), sessions.size());
+            return new Store.Leadership(true, lease.isValid(term), sessions.size(), intents);
         } finally {
             lock.unlock();
         }
