@@ -85,11 +85,7 @@ final class MemberChecks extends ForwardingStore {
 
     private void checkGroups() {
         while (!isClosed) {
-            try {
-                members.reconcile();
-            } catch (HedgerowException e) {
-                LOG.log(Level.DEBUG, "The members of the groups are checked again", e);
-            }
+            members.tryReconcile();
             clock.sleep(INTERVAL);
         }
     }

@@ -74,7 +74,7 @@ final class MemberRequests {
     enum Kind {
         LIST,
         ADD,
-        /** In another group than the first, whose roles follow that one. */
+        /** Like the next two kinds, for a group that follows the members of the system group. */
         ADD_LEARNER,
         PROMOTE,
         CHECK_REMOVAL,
@@ -133,7 +133,12 @@ final class MemberRequests {
             case PROMOTE -> members.promote(new InstanceId(request.node()));
             case CHECK_REMOVAL ->
                     members.checkRemoval(new InstanceId(request.node()), this::isRunning);
-            case REMOVE -> remove(request.group(), new InstanceId(request.node()));
+            case REMOVE -> {
+                remove(request.group(), new InstanceId(request.node()));
+                if (request.group() == RaftGroups.SYSTEM) {
+                    tryReconcile();
+                }
+            }
             case TRANSFER -> members.transfer(new InstanceId(request.node()));
             case LIST, SECRET, PING, CAN_LEAD -> {}
         }
@@ -194,8 +199,8 @@ final class MemberRequests {
     }
 
     /**
-     * Finishes removals, and gives all groups the members of the system group, if this node leads
-     * that one.
+     * Finishes removals, promotes learners, and gives all groups the members of the system group,
+     * if this node leads that one.
      */
     void reconcile() {
         if (!log.members().isLeading()) {
@@ -206,8 +211,18 @@ final class MemberRequests {
                 finishRemoval(member.node());
             }
         }
+        log.members().promoteLearners();
         for (int group = 1; group < groups.count(); group++) {
             reconcile(group);
+        }
+    }
+
+    /** Like {@link #reconcile}. A later call repeats what has failed. */
+    void tryReconcile() {
+        try {
+            reconcile();
+        } catch (HedgerowException e) {
+            LOG.log(Level.DEBUG, "The members of the groups are checked again", e);
         }
     }
 

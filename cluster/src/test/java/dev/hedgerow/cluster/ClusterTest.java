@@ -219,6 +219,23 @@ class ClusterTest {
                 .allSatisfy(group -> assertThat(group.replicas()).hasSize(1));
     }
 
+    @Test
+    void replacementOfALostNodeVotesInAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        join(founder, "second");
+        Member lost = join(founder, "third");
+        lost.store().close();
+
+        Member replacement = join(founder, "fourth");
+        founder.cluster().remove(lost.cluster().self());
+
+        for (int group = 0; group < 2; group++) {
+            assertThat(members(founder, group)).hasSize(3).allMatch(GroupMember::isVoter);
+        }
+        founder.store().close();
+        write(replacement.store(), 1, 101);
+    }
+
     private static List<GroupMember> members(Member member, int group) {
         return member.cluster().requests().groups().log(group).members().all();
     }

@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 public final class GroupMembers {
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(2);
 
-    /** How long the other members have to follow the log before one is removed. */
+    /** How long members have to follow the log before the voters change. */
     private static final Duration FOLLOWS_MAX = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** A node that has not answered for this time gets no leadership. */
+    /** A node that has not answered for this time gets neither the leadership nor a vote. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(1);
 
     /** Less than the election timeout, which a new leader takes as the silence of all members. */
@@ -120,16 +120,36 @@ public final class GroupMembers {
      *     does not answer
      */
     public void add(InstanceId node, String address) {
+        addLearner(node, address);
+        promoteLearners();
+    }
+
+    /**
+     * Lets as many learners vote as make the number of voters odd. Only those that follow the log
+     * count, because a voter that is down can take the majority away. Fails like {@link #add}.
+     */
+    public void promoteLearners() {
         changing.lock();
         try {
-            addLearner(node, address);
             List<GroupMember> all = all();
-            if (all.size() % 2 == 1) {
-                all.forEach(member -> promote(member.node()));
-            }
+            long voters = all.stream().filter(GroupMember::isVoter).count();
+            long committed = log.division().getRaftLog().getLastCommittedIndex();
+            Deadline deadline = clock.deadline(FOLLOWS_MAX);
+            List<InstanceId> ready =
+                    all.stream()
+                            .filter(each -> !each.isVoter() && !isSilent(each))
+                            .map(GroupMember::node)
+                            .filter(node -> follows(node, committed, deadline))
+                            .toList();
+            long surplus = (voters + ready.size() + 1) % 2;
+            ready.stream().skip(surplus).forEach(this::promote);
         } finally {
             changing.unlock();
         }
+    }
+
+    private static boolean isSilent(GroupMember member) {
+        return member.silence().orElse(Duration.ZERO).compareTo(SILENCE_MAX) > 0;
     }
 
     /** Adds a node that does not vote, unless it is a member. Fails like {@link #add}. */
@@ -265,7 +285,7 @@ public final class GroupMembers {
         if (next.isLeader()) {
             return;
         }
-        if (next.silence().orElse(Duration.ZERO).compareTo(SILENCE_MAX) > 0) {
+        if (isSilent(next)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE, "%s does not answer, so it cannot lead".formatted(node));
         }

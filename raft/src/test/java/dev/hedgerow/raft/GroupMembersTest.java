@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class GroupMembersTest {
@@ -56,6 +57,40 @@ class GroupMembersTest {
             }
             cluster.open(0);
             assertThat(has(cluster, 0, 4)).isTrue();
+        }
+    }
+
+    @Test
+    void nodeJoinsWhileAMemberIsDownThatTheSameLeaderHasAdded() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.found(1);
+            write(cluster.store(0), 1);
+            cluster.join(1, 0);
+            cluster.join(2, 0);
+            cluster.close(2);
+
+            cluster.join(3, 0);
+            write(cluster.store(3), 2);
+            cluster.open(2);
+
+            assertThat(votes(cluster)).containsExactly(true, true, true, false);
+            assertThat(has(cluster, 2, 2)).isTrue();
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void learnerThatIsDownGetsNoVote() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.found(1);
+            write(cluster.store(0), 1);
+            cluster.join(1, 0);
+            cluster.close(1);
+
+            cluster.join(2, 0);
+
+            assertThat(votes(cluster)).containsExactly(true, false, false);
+            write(cluster.store(2), 2);
         }
     }
 

@@ -227,8 +227,14 @@ public final class Adjacency {
             lists.set(chunk, lists(chunk).without(node & MASK, relationship));
         }
 
-        Adjacency build() {
-            added.forEach((chunk, more) -> lists.set(chunk, lists(chunk).with(more)));
+        /**
+         * @param check is called for each changed chunk
+         */
+        Adjacency build(Runnable check) {
+            added.forEach((chunk, more) -> {
+                check.run();
+                lists.set(chunk, lists(chunk).with(more));
+            });
             return new Adjacency(lists.build());
         }
     }

@@ -197,10 +197,12 @@ public final class Column {
      * of them.
      *
      * @param changes values in the form of storage, by row
+     * @param check is called for each changed chunk
      */
-    Column with(NavigableMap<Integer, @Nullable Object> changes) {
+    Column with(NavigableMap<Integer, @Nullable Object> changes, Runnable check) {
         Paged.Editor<Chunk> edited = chunks.edit();
         while (!changes.isEmpty()) {
+            check.run();
             int number = changes.firstKey() >>> Chunk.SHIFT;
             Map<Integer, @Nullable Object> inChunk =
                     changes.headMap((number + 1) << Chunk.SHIFT, false);

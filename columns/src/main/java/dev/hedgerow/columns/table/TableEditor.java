@@ -58,6 +58,7 @@ public final class TableEditor {
         Map<String, List<Change.OfNode>> nodes = new LinkedHashMap<>();
         Map<String, List<Change.OfEdge>> edges = new LinkedHashMap<>();
         for (Change change : changes) {
+            step();
             if (Schema.isSystem(change.key().type())) {
                 continue;
             }
@@ -176,13 +177,14 @@ public final class TableEditor {
                 columns.ids(),
                 appended(old.sources(), sources),
                 appended(old.targets(), targets),
-                outgoing.build(),
-                incoming.build());
+                outgoing.build(check),
+                incoming.build(check));
     }
 
-    private static Paged<int[]> appended(Paged<int[]> old, NavigableMap<Integer, Integer> rows) {
+    private Paged<int[]> appended(Paged<int[]> old, NavigableMap<Integer, Integer> rows) {
         Paged.Editor<int[]> chunks = old.edit();
         while (!rows.isEmpty()) {
+            check.run();
             int number = rows.firstKey() >>> Chunk.SHIFT;
             Map<Integer, Integer> added = rows.headMap((number + 1) << Chunk.SHIFT, false);
             int[] before =
@@ -237,15 +239,16 @@ public final class TableEditor {
         List<Column> columns() {
             var columns = new ArrayList<Column>();
             for (int i = 0; i < old.size(); i++) {
-                check.run();
                 columns.add(
-                        changes.get(i).isEmpty() ? old.get(i) : old.get(i).with(changes.get(i)));
+                        changes.get(i).isEmpty()
+                                ? old.get(i)
+                                : old.get(i).with(changes.get(i), check));
             }
             return columns;
         }
 
         @Nullable Column ids() {
-            return oldIds == null || ids.isEmpty() ? oldIds : oldIds.with(ids);
+            return oldIds == null || ids.isEmpty() ? oldIds : oldIds.with(ids, check);
         }
     }
 }

@@ -73,6 +73,7 @@ final class PeerLogAppender extends LogAppenderBase {
 
     @Override
     public void notifyLogAppender() {
+        FollowerBootstrap.endIfMember(getServer(), getLeaderState(), getFollower());
         if (hasAppendEntries()) {
             entriesDue.release();
         } else if (lacksCommit()) {
