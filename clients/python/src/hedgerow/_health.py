@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import socket
 import threading
+import time
 import weakref
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from typing import Any
 
 import httpx
@@ -31,25 +32,36 @@ class HealthCheck:
         self._lock = threading.Lock()
         self._sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
 
-    def trace(self, event: str, details: Mapping[str, Any]) -> None:
-        """The extension ``trace`` of each request to the node. It records new connections."""
+    def send(self, request: httpx.Request) -> httpx.Response:
+        """Sends the request, and checks the node until the response is closed.
+
+        If the node does not answer a check, all connections to it end.
+        """
+        request.extensions["trace"] = self._trace
+        is_sending = True
+        # a stream that its user has dropped needs no check
+        responses: weakref.WeakSet[httpx.Response] = weakref.WeakSet()
+
+        def is_open() -> bool:
+            return is_sending or any(not each.is_closed for each in responses)
+
+        threading.Thread(target=self._check, args=(is_open,), daemon=True).start()
+        try:
+            response = self._http.send(request, stream=True)
+            responses.add(response)
+            return response
+        finally:
+            is_sending = False
+
+    def _trace(self, event: str, details: Mapping[str, Any]) -> None:
         if event in _CONNECTED:
             with self._lock:
                 self._sockets.add(details["return_value"].get_extra_info("socket"))
 
-    @contextmanager
-    def during_call(self) -> Iterator[None]:
-        """Ends all connections to the node if it does not answer a check meanwhile."""
-        done = threading.Event()
-        threading.Thread(target=self._check, args=(done,), daemon=True).start()
-        try:
-            yield
-        finally:
-            done.set()
-
-    def _check(self, done: threading.Event) -> None:
-        while not done.wait(_INTERVAL):
-            if self._is_silent() and not done.is_set():
+    def _check(self, is_open: Callable[[], bool]) -> None:
+        while is_open():
+            time.sleep(_INTERVAL)
+            if is_open() and self._is_silent() and is_open():
                 with self._lock:
                     sockets = list(self._sockets)
                 for each in sockets:
@@ -60,7 +72,7 @@ class HealthCheck:
     def _is_silent(self) -> bool:
         try:
             self._http.get(
-                self._url + "/healthz", timeout=_ANSWER_MAX, extensions={"trace": self.trace}
+                self._url + "/healthz", timeout=_ANSWER_MAX, extensions={"trace": self._trace}
             )
         except (httpx.ConnectTimeout, httpx.ReadTimeout):
             return True

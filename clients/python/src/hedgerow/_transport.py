@@ -8,7 +8,7 @@ import time
 import uuid
 import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing, nullcontext
+from contextlib import closing
 from dataclasses import dataclass, field
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
@@ -119,19 +119,18 @@ class Transport:
         pause = _FIRST_PAUSE
         tried = 0
         arrived = was_lost = False
+        unknown: HedgerowError | None = None  # of a write that may have had an effect
         while True:
             tried += 1
             node = self._node
             url = self.address.urls[node % len(self.address.urls)]
             try:
-                # without another node, a call waits for this one even if it is stopped
-                with self._checks[url].during_call() if len(self._checks) > 1 else nullcontext():
-                    response = self._http.send(self._request(url, call), stream=True)
-                    self._reached = arrived = True
-                    if not response.is_success:
-                        with closing(response):
-                            raise _problem(response, call)
-                    return read(response)
+                response = self._send_once(url, call)
+                self._reached = arrived = True
+                if not response.is_success:
+                    with closing(response):
+                        raise _problem(response, call)
+                return read(response)
             except (httpx.TransportError, IncompleteResponseError) as error:
                 refused = isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout))
                 arrived = arrived or not refused
@@ -143,6 +142,8 @@ class Transport:
                 if not self._is_repeatable(error.code, call, was_lost):
                     raise
                 failure = error
+            if failure.code == "outcome_unknown":
+                unknown = failure
             now = time.monotonic()
             self._node = node + 1
             first_failure = first_failure or now
@@ -150,10 +151,17 @@ class Transport:
             if failure.code == "locked":
                 deadline += _LOST_LOCK_MAX
             if now >= deadline:
-                raise failure
+                raise unknown or failure
             if tried % len(self.address.urls) == 0:  # else another node may answer at once
                 time.sleep(min(pause, max(0.0, deadline - now)))
                 pause = min(2 * pause, _LONGEST_PAUSE)
+
+    def _send_once(self, url: str, call: Call) -> httpx.Response:
+        """Without another node, a call waits for this one even if it is stopped."""
+        request = self._request(url, call)
+        if len(self._checks) > 1:
+            return self._checks[url].send(request)
+        return self._http.send(request, stream=True)
 
     def _is_repeatable(self, code: str, call: Call, was_lost: bool) -> bool:
         """Whether the same call may have another outcome soon.
@@ -184,7 +192,6 @@ class Transport:
             json=call.body() if callable(call.body) else call.body,
             data=dict(call.fields) or None,
             files=files or None,
-            extensions={"trace": self._checks[url].trace},
         )
 
     def _lost(self, url: str, call: Call, arrived: bool, error: Exception) -> HedgerowError:

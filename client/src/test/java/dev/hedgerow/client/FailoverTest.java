@@ -23,6 +23,7 @@ class FailoverTest {
     private static final String EVENTS = "text/event-stream";
     private static final String PROBLEM = "application/problem+json";
     private static final String PROGRESS = "event: progress\ndata: {\"done\": 1}\n\n";
+    private static final Load LOAD = new Load("main", List.of(), List.of(), List.of(), "", null);
     private static final String LOCKED = "{\"code\": \"locked\"}";
     private static final String WRITTEN =
             "{\"graph\": \"g\", \"branch\": \"main\", \"commit\": \"co_1\", \"replayed\": false, \"counts\": {}}";
@@ -46,10 +47,7 @@ class FailoverTest {
     }
 
     private WriteResult load() {
-        return graph(first.url())
-                .load(
-                        new Load("main", List.of(), List.of(), List.of(), "", null),
-                        Load.Listener.NONE);
+        return graph(first.url()).load(LOAD, Load.Listener.NONE);
     }
 
     private void assertOneKey() {
@@ -95,6 +93,23 @@ class FailoverTest {
 
         assertThat(load().commit()).isEqualTo("co_1");
         assertOneKey();
+    }
+
+    @Test
+    void writeWhoseFirstAttemptWasLostEndsWithAnUnknownOutcome() {
+        first.then(200, EVENTS, PROGRESS);
+        for (int i = 0; i < 10; i++) {
+            first.then(503, PROBLEM, "{\"code\": \"not_ready\"}");
+        }
+        GraphClient graph =
+                HedgerowClient.connect(
+                                new Address(first.url(), Optional.empty()),
+                                Environment.system(),
+                                Duration.ofMillis(200))
+                        .graph("g");
+
+        assertThatThrownBy(() -> graph.load(LOAD, Load.Listener.NONE))
+                .hasFieldOrPropertyWithValue("code", "outcome_unknown");
     }
 
     @Test

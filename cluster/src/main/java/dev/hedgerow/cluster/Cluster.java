@@ -2,7 +2,6 @@ package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.MemberRequests.Kind;
 import dev.hedgerow.consensus.RaftGroups;
-import dev.hedgerow.fleet.DurableFiles;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -15,7 +14,6 @@ import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
-import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -115,13 +113,14 @@ public final class Cluster {
      */
     public Store open(StoreOptions options) {
         awaitRoom();
+        var download = new StoreDownload(data, settings, this::group, environment);
+        boolean copied = !folder.isCopied();
+        if (copied) {
+            download.fromAnyMember();
+        }
         while (true) {
-            boolean copied = !folder.isCopied();
-            if (copied) {
-                copy();
-            }
             var events = new LogEvents();
-            var groups = new RatisGroups(group(), environment, events);
+            var groups = new RatisGroups(group(settings.addresses()), environment, events);
             RatisLog log = groups.system();
             requireOnlyOne(log);
             Store store = Stores.open(storeFolder(), environment, options, groups);
@@ -135,12 +134,18 @@ public final class Cluster {
                                 settings.addresses().keySet(),
                                 environment.clock());
                 requests.serve(log.transport());
+                // the majority for which this node waits can need its copy first
+                new StoreCopies(
+                                store,
+                                data.resolve("scratch").resolve("images"),
+                                environment.clock())
+                        .serve(log.transport());
                 if (copied) {
                     enter(requests);
                 }
                 if (awaitReady(store, requests, events)) {
                     // open snapshots use the store, so only a new process can replace it
-                    var _ = events.outdated.thenAccept(failure::complete);
+                    var _ = events.outdated.thenRun(this::failAsOutdated);
                     serve(log, store, opened, requests);
                     var checked =
                             new MemberChecks(
@@ -154,7 +159,7 @@ public final class Cluster {
                 throw e;
             }
             store.close();
-            folder.setCopied(false);
+            copied = download.from(events.outdated.join());
         }
     }
 
@@ -173,56 +178,15 @@ public final class Cluster {
         return data.resolve("store");
     }
 
-    private RaftGroupOptions group() {
+    private RaftGroupOptions group(Map<InstanceId, String> addresses) {
         return new RaftGroupOptions(
                 folder.log(),
                 UUID.fromString(settings.cluster()),
                 settings.self(),
-                settings.addresses(),
+                addresses,
                 settings.isFounder(),
                 certificate,
                 logBytes);
-    }
-
-    private void copy() {
-        Path image = data.resolve("scratch").resolve("store-image");
-        var groups = new RatisGroups(group(), environment, LogListener.NONE);
-        try (var _ = groups.system()) {
-            DurableFiles.delete(image);
-            fetch(groups, image);
-            DurableFiles.delete(storeFolder());
-            var _ = Backups.restoreReplica(image, storeFolder());
-            folder.setCopied(true);
-        } finally {
-            DurableFiles.delete(image);
-        }
-    }
-
-    private void fetch(RatisGroups groups, Path image) {
-        var failure = HedgerowException.of(Failure.UNAVAILABLE, "No other member is known");
-        for (String member : settings.members().keySet()) {
-            LOG.log(Level.INFO, "This node copies the store of {0}", member);
-            try {
-                StoreCopies.fetch(groups.transport(), new InstanceId(member), image);
-                groups.copyConfigurations(new InstanceId(member));
-                return;
-            } catch (HedgerowException e) {
-                DurableFiles.delete(image);
-                if (e.failure() == Failure.DISK_FULL || e.failure() == Failure.INPUT_OUTPUT) {
-                    throw HedgerowException.causedBy(
-                            e,
-                            e.failure(),
-                            "The copy of the store cannot be written: %s. Make room in %s, and start the node again; it continues to join"
-                                    .formatted(e.getMessage(), data));
-                }
-                failure = e;
-            }
-        }
-        throw HedgerowException.causedBy(
-                failure,
-                Failure.UNAVAILABLE,
-                "No member of the cluster gave this node a copy of its store: %s"
-                        .formatted(failure.getMessage()));
     }
 
     /** A node that ended because its disk was full continues by itself when there is room. */
@@ -241,16 +205,20 @@ public final class Cluster {
         }
     }
 
+    private void failAsOutdated() {
+        failure.complete(
+                HedgerowException.of(
+                        Failure.UNAVAILABLE,
+                        "This node is further behind than the log of the cluster reaches, so its next start copies the store"));
+    }
+
     /** What the log of this node has reported since it was opened. */
     private final class LogEvents implements LogListener {
-        private final CompletableFuture<HedgerowException> outdated = new CompletableFuture<>();
+        private final CompletableFuture<StoreDownload.Source> outdated = new CompletableFuture<>();
 
         @Override
-        public void outdated() {
-            outdated.complete(
-                    HedgerowException.of(
-                            Failure.UNAVAILABLE,
-                            "This node is further behind than the log of the cluster reaches, so its next start copies the store"));
+        public void outdated(InstanceId leader, String address) {
+            outdated.complete(new StoreDownload.Source(leader.value(), address));
         }
 
         @Override
@@ -313,8 +281,6 @@ public final class Cluster {
     }
 
     private void serve(RatisLog log, Store store, ClusterRecords opened, MemberRequests requests) {
-        new StoreCopies(store, data.resolve("scratch").resolve("images"), environment.clock())
-                .serve(log.transport());
         ReplicaChecksums.serve(store, log.transport());
         ReplicaStatus.serve(requests.groups(), store);
         records = opened;

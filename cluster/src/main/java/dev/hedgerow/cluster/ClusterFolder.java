@@ -24,6 +24,7 @@ final class ClusterFolder {
     private static final String FOR_CLIENTS = "clients.pem";
     private static final String SECRET = "secret";
     private static final String COPIED = "copied";
+    private static final String SOURCE = "source.json";
 
     private final Path folder;
 
@@ -37,12 +38,16 @@ final class ClusterFolder {
     }
 
     Optional<ClusterSettings> settings() {
-        Path file = folder.resolve(SETTINGS);
+        return json(SETTINGS, ClusterSettings.class);
+    }
+
+    private <T> Optional<T> json(String name, Class<T> type) {
+        Path file = folder.resolve(name);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Json.read(read(SETTINGS), ClusterSettings.class));
+            return Optional.of(Json.read(read(name), type));
         } catch (JacksonException e) {
             throw HedgerowException.causedBy(
                     e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
@@ -87,6 +92,15 @@ final class ClusterFolder {
     /** Whether this node has a complete copy of the store. */
     boolean isCopied() {
         return Files.exists(folder.resolve(COPIED));
+    }
+
+    /** The member that gave the newest copy. */
+    Optional<StoreDownload.Source> source() {
+        return json(SOURCE, StoreDownload.Source.class);
+    }
+
+    void write(StoreDownload.Source source) {
+        DurableFiles.write(folder.resolve(SOURCE), Json.write(source));
     }
 
     void setCopied(boolean copied) {

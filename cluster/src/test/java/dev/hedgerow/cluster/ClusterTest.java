@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.Task;
 import dev.hedgerow.raft.GroupMember;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.RaftGroupOptions;
@@ -236,6 +237,20 @@ class ClusterTest {
         write(replacement.store(), 1, 101);
     }
 
+    @Test
+    @Timeout(60)
+    void learnerFollowsANewGroupWithoutAnotherCopy() throws IOException {
+        found(folder.resolve("first"));
+        Member founder = start(folder.resolve("first"));
+        Member learner = join(founder, "second");
+
+        founder.store().move(List.of(KeyRange.all(ROWS)), 1);
+        write(founder.store(), 1);
+        founder.cluster().requests().reconcile();
+
+        assertThat(has(learner.store(), 1)).isTrue();
+    }
+
     private static List<GroupMember> members(Member member, int group) {
         return member.cluster().requests().groups().log(group).members().all();
     }
@@ -326,6 +341,33 @@ class ClusterTest {
         write(founder.store(), 3);
         assertThat(has(again.store(), 3)).as("an entry after the copy").isTrue();
         assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
+    }
+
+    @Test
+    @Timeout(180)
+    void founderThatIsTooFarBehindCopiesTheStoreOfALeaderThatNeedsItsVote() throws IOException {
+        var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
+        Path first = folder.resolve("first");
+        Path second = folder.resolve("second");
+        found(first);
+        Member founder = start(first, options, 0);
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Member leader = start(second, options, 0);
+        Member lost = join(founder, "third");
+        founder.cluster().transfer(0, leader.cluster().self());
+        founder.store().close();
+        writeMoreThanTheLogKeeps(leader.store());
+        write(leader.store(), 1);
+        lost.store().close();
+        leader.store().close();
+
+        Cluster again = Cluster.of(second, environment, 0).orElseThrow();
+        Task<Store> started = Task.call(environment.threads(), "second", () -> again.open(options));
+        Store copied = start(first, options, 0).store();
+        open.push(started.await());
+
+        assertThat(new ClusterFolder(first).source()).isPresent();
+        assertThat(has(copied, 1)).isTrue();
     }
 
     private static void writeMoreThanTheLogKeeps(Store store) {

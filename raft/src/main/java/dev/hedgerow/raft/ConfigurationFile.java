@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.SizeInBytes;
 
 /**
@@ -30,6 +34,21 @@ record ConfigurationFile(Path groupFolder) {
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "%s could not be read".formatted(file()));
         }
+    }
+
+    /** The voters and learners; empty if there is no file. */
+    List<RaftPeer> members() throws IOException {
+        RaftConfigurationProto members = LogEntryProto.parseFrom(read()).getConfigurationEntry();
+        return Stream.concat(
+                        members.getPeersList().stream()
+                                .map(peer -> member(peer, RaftPeerRole.FOLLOWER)),
+                        members.getListenersList().stream()
+                                .map(peer -> member(peer, RaftPeerRole.LISTENER)))
+                .toList();
+    }
+
+    private static RaftPeer member(RaftPeerProto peer, RaftPeerRole role) {
+        return RaftPeer.newBuilder(ProtoUtils.toRaftPeer(peer)).setStartupRole(role).build();
     }
 
     /**

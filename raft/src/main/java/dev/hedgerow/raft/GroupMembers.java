@@ -132,6 +132,10 @@ public final class GroupMembers {
         changing.lock();
         try {
             List<GroupMember> all = all();
+            if (all.stream().anyMatch(each -> each.isVoter() && isSilent(each))) {
+                // when it returns, it would not vote for the new voters
+                return;
+            }
             long voters = all.stream().filter(GroupMember::isVoter).count();
             long committed = log.division().getRaftLog().getLastCommittedIndex();
             Deadline deadline = clock.deadline(FOLLOWS_MAX);

@@ -1,6 +1,7 @@
 package dev.hedgerow.raft;
 
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
 
 /** Learns why this node cannot go on with its log. The calls come from threads of the log. */
 public interface LogListener {
@@ -8,16 +9,18 @@ public interface LogListener {
     LogListener NONE =
             new LogListener() {
                 @Override
-                public void outdated() {}
+                public void outdated(InstanceId leader, String address) {}
 
                 @Override
                 public void failed(HedgerowException failure) {}
             };
 
     /**
-     * The group has dropped entries that this node needs. It needs a copy of another node's store.
+     * The group has dropped entries that this node needs. It needs a copy of the leader's store.
+     *
+     * @param address of the leader, which can have joined while this node was stopped
      */
-    void outdated();
+    void outdated(InstanceId leader, String address);
 
     /**
      * An entry could not be written or applied, and none after it will be. The process must end;

@@ -147,8 +147,8 @@ public final class RatisGroups implements RaftGroups {
     /** Delays the report that a group has removed this node. */
     private final class DataGroupListener implements LogListener {
         @Override
-        public void outdated() {
-            listener.outdated();
+        public void outdated(InstanceId leader, String address) {
+            listener.outdated(leader, address);
         }
 
         @Override

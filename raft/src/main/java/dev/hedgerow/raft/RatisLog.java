@@ -229,8 +229,18 @@ public final class RatisLog implements ReplicatedLog {
         }
     }
 
-    /** The members at the first start. A node that joins does not vote until it is added. */
-    private List<RaftPeer> firstMembers() {
+    /**
+     * The members that count while Ratis has no configuration entry. That happens at the first
+     * start, and when entries arrive that are older than a copied configuration. A node that joins
+     * does not vote until it is added.
+     */
+    private List<RaftPeer> firstMembers() throws IOException {
+        List<RaftPeer> stored =
+                new ConfigurationFile(options.folder().resolve(options.group().toString()))
+                        .members();
+        if (!stored.isEmpty()) {
+            return stored;
+        }
         var peers = new ArrayList<RaftPeer>();
         options.addresses()
                 .forEach((node, address) -> {

@@ -4,6 +4,7 @@ import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
 import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -84,7 +86,8 @@ final class RatisStateMachine extends BaseStateMachine {
                 Level.WARNING,
                 "This node is too far behind: the log begins at entry {0} now",
                 firstAvailable.getIndex());
-        listener.outdated();
+        RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
+        listener.outdated(new InstanceId(leader.getId().toStringUtf8()), leader.getAddress());
         return new CompletableFuture<>();
     }
 

@@ -9,9 +9,16 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +28,9 @@ class GroupMembersTest {
 
     @TempDir private Path folder;
 
-    private static void write(Store store, long number) {
+    private static void write(TestCluster cluster, int node, long number) {
+        Store store = cluster.store(node);
+        cluster.ready(store).close();
         store.transact(tx -> {
             tx.put(ROWS.key(number), Tuple.of(number));
             return number;
@@ -42,16 +51,16 @@ class GroupMembersTest {
     void groupGrowsFromOneNodeToThreeAndSurvivesTheFirstOne() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             cluster.join(1, 0);
             // two voters would stop when either of them stops
             assertThat(votes(cluster)).containsExactly(true, false);
-            write(cluster.store(1), 2);
+            write(cluster, 1, 2);
             cluster.join(2, 1);
             assertThat(votes(cluster)).containsExactly(true, true, true);
-            write(cluster.store(2), 3);
+            write(cluster, 2, 3);
             cluster.close(0);
-            write(cluster.store(1), 4);
+            write(cluster, 1, 4);
             for (long row = 1; row <= 4; row++) {
                 assertThat(has(cluster, 2, row)).isTrue();
             }
@@ -64,13 +73,13 @@ class GroupMembersTest {
     void nodeJoinsWhileAMemberIsDownThatTheSameLeaderHasAdded() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             cluster.join(1, 0);
             cluster.join(2, 0);
             cluster.close(2);
 
             cluster.join(3, 0);
-            write(cluster.store(3), 2);
+            write(cluster, 3, 2);
             cluster.open(2);
 
             assertThat(votes(cluster)).containsExactly(true, true, true, false);
@@ -83,14 +92,71 @@ class GroupMembersTest {
     void learnerThatIsDownGetsNoVote() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             cluster.join(1, 0);
             cluster.close(1);
 
             cluster.join(2, 0);
 
             assertThat(votes(cluster)).containsExactly(true, false, false);
-            write(cluster.store(2), 2);
+            write(cluster, 2, 2);
+        }
+    }
+
+    /** Gives a stopped node a configuration that is newer than its log. */
+    private static void storeMembers(
+            TestCluster cluster, int node, UnaryOperator<RaftConfigurationProto.Builder> edit)
+            throws IOException {
+        var file = new ConfigurationFile(cluster.log(node).resolve(cluster.group().toString()));
+        var entry = LogEntryProto.parseFrom(file.read()).toBuilder().setIndex(1_000);
+        entry.setConfigurationEntry(edit.apply(entry.getConfigurationEntry().toBuilder()));
+        file.install(entry.build().toByteArray(), TestCluster.node(node));
+    }
+
+    @Test
+    void nodeThatStartsInTheMiddleOfItsPromotionVotes() throws IOException {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.found(2);
+            write(cluster, 1, 1);
+            cluster.close(0);
+            cluster.close(1);
+            storeMembers(
+                    cluster,
+                    1,
+                    members ->
+                            members.addOldPeers(
+                                    RaftPeerProto.newBuilder()
+                                            .setId(
+                                                    ByteString.copyFromUtf8(
+                                                            TestCluster.node(0).value()))
+                                            .setStartupRole(RaftPeerRole.FOLLOWER)));
+
+            cluster.open(0);
+            cluster.open(1);
+
+            assertThat(has(cluster, 0, 1)).isTrue();
+        }
+    }
+
+    @Test
+    void copiedMembersStayWhenOlderEntriesArrive() throws IOException {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.found(1);
+            write(cluster, 0, 1);
+            cluster.join(1, 0);
+            cluster.join(2, 0);
+            write(cluster, 2, 2);
+            Path copy = folder.resolve("copy");
+            cluster.store(0).backup(copy);
+            cluster.close(2);
+            cluster.replaceStore(2, copy);
+            storeMembers(cluster, 2, members -> members);
+
+            cluster.open(2, false);
+            write(cluster, 0, 3);
+
+            assertThat(has(cluster, 2, 3)).isTrue();
+            assertThat(cluster.ratis(2).members().all()).hasSize(3).allMatch(GroupMember::isVoter);
         }
     }
 
@@ -98,7 +164,7 @@ class GroupMembersTest {
     void removalIsRefusedIfTheRestIsNoMajority() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             RatisLog leader = cluster.leader();
             List<GroupMember> others =
                     leader.members().all().stream().filter(each -> !each.isLeader()).toList();
@@ -112,7 +178,7 @@ class GroupMembersTest {
                             e -> assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE));
             leader.members().remove(stoppedNode, isRunning);
             assertThat(leader.members().all()).hasSize(2);
-            write(cluster.store(number(others.getLast())), 2);
+            write(cluster, number(others.getLast()), 2);
         }
     }
 
@@ -120,7 +186,7 @@ class GroupMembersTest {
     void nodeThatRunsAndDoesNotFollowCountsForNoMajority() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             RatisLog leader = cluster.leader();
             List<GroupMember> others =
                     leader.members().all().stream().filter(each -> !each.isLeader()).toList();
@@ -133,7 +199,7 @@ class GroupMembersTest {
                                 throw HedgerowException.of(
                                         Failure.UNAVAILABLE, "The disk does not answer");
                             });
-            write(cluster.store(number(others.getLast())), 2);
+            write(cluster, number(others.getLast()), 2);
             assertThatThrownBy(() -> leader.members().remove(others.getLast().node(), _ -> true))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
@@ -153,7 +219,7 @@ class GroupMembersTest {
     void leadershipMovesToAnotherNode() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
-            write(cluster.store(0), 1);
+            write(cluster, 0, 1);
             GroupMember next =
                     cluster.leader().members().all().stream()
                             .filter(each -> !each.isLeader())
@@ -161,7 +227,7 @@ class GroupMembersTest {
                             .orElseThrow();
             cluster.leader().members().transfer(next.node());
             assertThat(cluster.leader().membership().self()).isEqualTo(next.node());
-            write(cluster.store(number(next)), 2);
+            write(cluster, number(next), 2);
         }
     }
 }

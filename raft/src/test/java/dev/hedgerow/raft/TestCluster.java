@@ -10,6 +10,7 @@ import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -80,7 +81,10 @@ final class TestCluster implements AutoCloseable {
         open(number, true);
     }
 
-    private void open(int number, boolean isNew) {
+    /**
+     * @param isNew whether the node is one of the first voters
+     */
+    void open(int number, boolean isNew) {
         InstanceId node = node(number);
         Path own = folder.resolve(node.value());
         var options =
@@ -95,7 +99,7 @@ final class TestCluster implements AutoCloseable {
     private LogListener listener(int number) {
         return new LogListener() {
             @Override
-            public void outdated() {}
+            public void outdated(InstanceId leader, String address) {}
 
             @Override
             public void failed(HedgerowException failure) {
@@ -131,6 +135,19 @@ final class TestCluster implements AutoCloseable {
         addresses.put(node, address);
         open(number, false);
         leader().members().add(node, address);
+    }
+
+    /** Gives a stopped node a copy instead of its store, and deletes its entries. */
+    void replaceStore(int number, Path copy) throws IOException {
+        Path store = log(number).resolveSibling("store");
+        Files.move(store, store.resolveSibling("old-store"));
+        Backups.restoreReplica(copy, store);
+        try (var segments =
+                Files.newDirectoryStream(log(number).resolve(group + "/current"), "log_*")) {
+            for (Path segment : segments) {
+                Files.delete(segment);
+            }
+        }
     }
 
     /** The log of the node that leads. */

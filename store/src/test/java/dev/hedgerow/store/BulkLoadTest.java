@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader.Direction;
+import dev.hedgerow.store.load.BulkLoadCleaner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** The contract of bulk loads, on every storage. */
 final class BulkLoadTest {
@@ -57,6 +62,33 @@ final class BulkLoadTest {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         HedgerowException.class, e -> assertThat(e.failure()).isEqualTo(failure));
+    }
+
+    @Test
+    void loadThatWasDeclaredAbandonedCannotBePublished() {
+        Environment environment = Environment.system();
+        try (Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+                var leaderStorage = new MemoryDisk(environment.clock()).attach();
+                var load = store.bulkLoad(List.of(LOADED))) {
+            load.put(row(1), Tuple.of(1));
+            load.finish();
+            Store leader =
+                    new ForwardingStore(store) {
+                        @Override
+                        public <T extends @Nullable Object> Outcome<T> transact(
+                                TransactionOptions options, Function<Transaction, T> function) {
+                            Outcome<T> outcome = super.transact(options, function);
+                            // the owner was only stopped, and continues after the first step of the
+                            // leader
+                            assertFails(Failure.WRONG_STATE, () -> publish(store, load));
+                            return outcome;
+                        }
+                    };
+
+            new BulkLoadCleaner(leaderStorage, leader).cleanAbandoned(_ -> true);
+
+            assertFails(Failure.WRONG_STATE, () -> publish(store, load));
+        }
     }
 
     @EveryStore

@@ -20,7 +20,11 @@ public final class GroupBench implements Benchmark {
     private static final int ROUNDS = 5;
     private static final long MILLIS = 2_000;
     private static final int WARMING_CLIENTS = 128;
-    private static final long WARMING_MILLIS = 30_000;
+    private static final long WARMING_MILLIS = 20_000;
+
+    /** The code for an entry is compiled only after many thousands of them. */
+    private static final long ENTRIES_WARMING_MILLIS = 80_000;
+
     private static final List<Integer> CLIENTS = List.of(1, 16, 128, 512);
     private static final int READS = 200_000;
 
@@ -42,8 +46,8 @@ public final class GroupBench implements Benchmark {
                 var log = new MemberGroup(Kind.LOG, folder)) {
             for (MemberGroup group : List.of(one, cluster, ratis, log)) {
                 Result _ = group.write(WARMING_CLIENTS, WARMING_MILLIS);
-                // many clients share few entries, so the code for an entry is compiled only now
-                Result _ = group.write(1, WARMING_MILLIS);
+                Result _ =
+                        group.write(1, group.equals(one) ? WARMING_MILLIS : ENTRIES_WARMING_MILLIS);
             }
             for (int clients : CLIENTS) {
                 writes(one, cluster, ratis, log, clients, report);

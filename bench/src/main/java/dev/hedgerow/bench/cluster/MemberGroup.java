@@ -80,6 +80,7 @@ final class MemberGroup implements AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
                         "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
                         "-Djdk.trackAllThreads=false",
                         "-XX:+UseCompactObjectHeaders",
                         "-cp",

@@ -25,6 +25,12 @@ import java.util.logging.Logger;
 final class MemberMain {
     private static final AtomicLong ROWS = new AtomicLong();
 
+    /**
+     * These fit into the row cache. Otherwise the different files of two stores would decide a
+     * comparison.
+     */
+    private static final int READ_ROWS = 1_000;
+
     private MemberMain() {}
 
     /** Expects the kind of the target, a folder, and the number of the member. */
@@ -71,7 +77,7 @@ final class MemberMain {
                         Environment.system().clock().sleep(pause);
                     }
                     long begin = System.nanoTime();
-                    ((WriteTarget.OfStore) target).read(i % Math.max(1, ROWS.get()));
+                    ((WriteTarget.OfStore) target).read(1 + i % READ_ROWS);
                     nanos[i] = System.nanoTime() - begin;
                 }
                 yield answer(0, new LatencySamples(nanos));

@@ -145,7 +145,8 @@ public final class Transport {
             ResponseReader<T> reader) {
         String path = pathOf(builder.build().uri());
         long firstFailure = 0;
-        boolean wasLost = false;
+        // the failure of an attempt that may have had an effect
+        ClientException unknown = null;
         Duration pause = FIRST_PAUSE;
         for (int tried = 1; ; tried++) {
             ClientException failure;
@@ -160,7 +161,7 @@ public final class Transport {
                 }
                 throw problem(response);
             } catch (ClientException e) {
-                if (!isRepeatable(e, request, wasLost)) {
+                if (!isRepeatable(e, request, unknown != null)) {
                     throw e;
                 }
                 failure = e;
@@ -170,16 +171,18 @@ public final class Transport {
                 if (isPermanent && !reached && tried >= address.urls().size()) {
                     throw failure;
                 }
-                wasLost |= !isPermanent;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw ClientException.local(Failure.CANCELLED, "The call was interrupted", e);
             }
+            unknown = failure.code().equals(Failure.OUTCOME_UNKNOWN.code()) ? failure : unknown;
             current = (node + 1) % address.urls().size();
             long now = environment.clock().nanos();
             firstFailure = tried == 1 ? now : firstFailure;
             if (Duration.ofNanos(now - firstFailure).compareTo(limit(failure)) >= 0) {
-                throw failure;
+                throw unknown != null && request.headers().firstValue(KEY).isPresent()
+                        ? unknown
+                        : failure;
             }
             // until then, another node may answer at once
             if (tried % address.urls().size() == 0) {

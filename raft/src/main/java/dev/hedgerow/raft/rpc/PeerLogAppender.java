@@ -73,7 +73,7 @@ final class PeerLogAppender extends LogAppenderBase {
 
     @Override
     public void notifyLogAppender() {
-        FollowerBootstrap.endIfMember(getServer(), getLeaderState(), getFollower());
+        RatisInternals.endBootstrap(getServer(), getLeaderState(), getFollower());
         if (hasAppendEntries()) {
             entriesDue.release();
         } else if (lacksCommit()) {
@@ -117,7 +117,10 @@ final class PeerLogAppender extends LogAppenderBase {
     private void replicate() throws IOException, InterruptedException {
         entriesDue.drainPermits();
         TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
-        if (firstAvailable != null) {
+        if (firstAvailable != null && firstAvailable.getIndex() == RaftLog.LEAST_VALID_LOG_INDEX) {
+            // the log is complete, and a node without any entry would regard itself as outdated
+            getFollower().setAttemptedToInstallSnapshot();
+        } else if (firstAvailable != null) {
             askForSnapshot(firstToSend(firstAvailable));
         } else if (needsProbe || hasAppendEntries()) {
             sendEntries();
@@ -132,9 +135,7 @@ final class PeerLogAppender extends LogAppenderBase {
      */
     private TermIndex firstToSend(TermIndex oldest) {
         long index = oldest.getIndex();
-        return index == RaftLog.LEAST_VALID_LOG_INDEX || getPrevious(index) != null
-                ? oldest
-                : TermIndex.valueOf(oldest.getTerm(), index + 1);
+        return getPrevious(index) != null ? oldest : TermIndex.valueOf(oldest.getTerm(), index + 1);
     }
 
     private void sendEntries() throws IOException {

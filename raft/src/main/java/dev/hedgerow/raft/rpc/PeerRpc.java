@@ -62,7 +62,10 @@ final class PeerRpc implements RaftServerRpc {
     }
 
     @Override
-    public void start() {
+    public void start() throws IOException {
+        for (RaftGroupId group : server.getGroupIds()) {
+            RatisInternals.startNewVoter(server.getDivision(group));
+        }
         serve(VOTE, alone(in -> server.requestVote(RequestVoteRequestProto.parseFrom(in))));
         serve(APPEND, alone(this::append));
         serve(HEARTBEAT, this::heartbeat);

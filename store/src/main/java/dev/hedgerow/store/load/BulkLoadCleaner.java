@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 
 /**
- * Ends bulk loads that were not published: deletes their rows and their records. Until then their
+ * Ends bulk loads that were not published: deletes their records and their rows. Until then their
  * ranges stay locked, so a failed attempt is repeated.
  */
 public final class BulkLoadCleaner {
@@ -66,16 +66,14 @@ public final class BulkLoadCleaner {
         }
     }
 
-    /** Removes the load's rows, unless it was published. Its record is deleted last. */
+    /**
+     * Ends the load unless it was published. One transaction decides this, because its owner can
+     * still run. After a crash, garbage collection deletes the remaining rows.
+     */
     private void clean(LoadRecord load) {
         CommitTimestamp begun = load.begun();
-        boolean published = store.transact(tx -> LoadRecord.isPublished(tx, begun));
-        if (!published) {
+        if (store.transact(tx -> LoadRecord.deleteUnlessPublished(tx, begun))) {
             load.ranges().forEach(range -> remove(begun, range));
-            store.transact(tx -> {
-                LoadRecord.delete(tx, begun);
-                return begun;
-            });
         }
     }
 

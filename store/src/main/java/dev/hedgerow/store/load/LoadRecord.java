@@ -109,19 +109,21 @@ public record LoadRecord(
     }
 
     /**
-     * Whether the load was published. This read counts as a write, so that the log decides: while
-     * the outcome of a publication is unknown, there is no answer.
+     * Gives up a load, whose rows can then never become visible. The transaction always counts as a
+     * write, so that the log decides: while the outcome of a publication is unknown, there is no
+     * answer.
+     *
+     * @return false if the load was published
      */
-    static boolean isPublished(Transaction tx, CommitTimestamp begun) {
+    static boolean deleteUnlessPublished(Transaction tx, CommitTimestamp begun) {
         Key key = LOADS.key(begun);
         tx.addWriteConflict(key);
-        return tx.get(key).filter(entry -> !entry.tuple().isNull(0)).isPresent();
-    }
-
-    /** Gives up a load, whose rows can then never become visible. */
-    static void delete(Transaction tx, CommitTimestamp begun) {
+        if (tx.get(key).filter(entry -> !entry.tuple().isNull(0)).isPresent()) {
+            return false;
+        }
         SystemKeys.dependOnGroups(tx);
-        tx.delete(LOADS.key(begun));
+        tx.delete(key);
+        return true;
     }
 
     private static Tuple row(@Nullable Object published, List<KeyRange> ranges) {

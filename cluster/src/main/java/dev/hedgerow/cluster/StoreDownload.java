@@ -1,0 +1,101 @@
+package dev.hedgerow.cluster;
+
+import dev.hedgerow.fleet.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.LogListener;
+import dev.hedgerow.raft.RaftGroupOptions;
+import dev.hedgerow.raft.RatisGroups;
+import dev.hedgerow.store.Backups;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Replaces the closed store of this node by a copy from another member. The old store stays until
+ * the copy has arrived.
+ *
+ * @param group the options of the system group, for some addresses
+ */
+record StoreDownload(
+        Path data,
+        ClusterSettings settings,
+        Function<Map<InstanceId, String>, RaftGroupOptions> group,
+        Environment environment) {
+    private static final System.Logger LOG = System.getLogger(StoreDownload.class.getName());
+
+    /** A member that can give a copy. */
+    record Source(String node, String address) {}
+
+    /**
+     * For a node without a complete store. The source of an interrupted copy is the first one,
+     * because the members at the time of the join can all be gone.
+     *
+     * @throws HedgerowException UNAVAILABLE if no member answers, DISK_FULL or INPUT_OUTPUT
+     */
+    void fromAnyMember() {
+        var sources = new LinkedHashSet<Source>();
+        new ClusterFolder(data).source().ifPresent(sources::add);
+        settings.members().forEach((node, address) -> sources.add(new Source(node, address)));
+        for (Source source : sources) {
+            if (from(source)) {
+                return;
+            }
+        }
+        throw HedgerowException.of(
+                Failure.UNAVAILABLE,
+                "No member of the cluster gave this node a copy of its store: start one of %s, and then this node"
+                        .formatted(sources.stream().map(Source::address).toList()));
+    }
+
+    /**
+     * Returns false if the member gives no copy. The store is unchanged then.
+     *
+     * @throws HedgerowException DISK_FULL or INPUT_OUTPUT
+     */
+    boolean from(Source source) {
+        var addresses = new HashMap<>(settings.addresses());
+        addresses.put(new InstanceId(source.node()), source.address());
+        var groups = new RatisGroups(group.apply(addresses), environment, LogListener.NONE);
+        Path image = data.resolve("scratch").resolve("store-image");
+        try (var _ = groups.system()) {
+            DurableFiles.delete(image);
+            if (!fetch(groups, new InstanceId(source.node()), image)) {
+                return false;
+            }
+            var folder = new ClusterFolder(data);
+            folder.write(source);
+            folder.setCopied(false);
+            DurableFiles.delete(data.resolve("store"));
+            var _ = Backups.restoreReplica(image, data.resolve("store"));
+            folder.setCopied(true);
+            return true;
+        } finally {
+            DurableFiles.delete(image);
+        }
+    }
+
+    private boolean fetch(RatisGroups groups, InstanceId member, Path image) {
+        LOG.log(Level.INFO, "This node copies the store of {0}", member);
+        try {
+            StoreCopies.fetch(groups.transport(), member, image);
+            groups.copyConfigurations(member);
+            return true;
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.DISK_FULL || e.failure() == Failure.INPUT_OUTPUT) {
+                throw HedgerowException.causedBy(
+                        e,
+                        e.failure(),
+                        "The copy of the store cannot be written: %s. Make room in %s, and start the node again; it continues to join"
+                                .formatted(e.getMessage(), data));
+            }
+            LOG.log(Level.WARNING, "The store could not be copied: {0}", e.getMessage());
+            return false;
+        }
+    }
+}

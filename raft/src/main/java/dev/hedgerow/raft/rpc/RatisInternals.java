@@ -1,0 +1,72 @@
+package dev.hedgerow.raft.rpc;
+
+import java.lang.reflect.Method;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.util.LifeCycle;
+
+/** Corrects two states of Apache Ratis 3.3.0 for which it has no public method (decision 0037). */
+final class RatisInternals {
+    private static final String UNSUPPORTED = "This version of Apache Ratis is not supported";
+    private static final Method CATCH_UP = find("FollowerInfoImpl", "catchUp");
+    private static final Method START_AS_PEER =
+            find("RaftServerImpl", "startAsPeer", RaftPeerRole.class);
+
+    private RatisInternals() {}
+
+    private static Method find(String type, String name, Class<?>... parameters) {
+        try {
+            Method method =
+                    Class.forName("org.apache.ratis.server.impl." + type)
+                            .getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(UNSUPPORTED, e);
+        }
+    }
+
+    private static void call(Method method, Object target, Object... arguments) {
+        try {
+            method.invoke(target, arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(UNSUPPORTED, e);
+        }
+    }
+
+    /**
+     * Ends the bootstrap of a learner when it becomes a member. Has to be called when Ratis appends
+     * a configuration, so that no other addition is in progress.
+     *
+     * <p>Ratis ends it only for a node that is added as a voter. Any other node stays in its
+     * bootstrap for the rest of the term, also after its promotion. The next addition then waits
+     * for all of these nodes, and fails if one is down. After this failure, the leader sends
+     * entries to none of them.
+     */
+    static void endBootstrap(
+            RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        if (leader.isFollowerBootstrapping(follower)
+                && server.getRaftConf()
+                                .getPeer(
+                                        follower.getId(),
+                                        RaftPeerRole.FOLLOWER,
+                                        RaftPeerRole.LISTENER)
+                        != null) {
+            call(CATCH_UP, follower);
+        }
+    }
+
+    /**
+     * Lets a node vote that has started in the middle of its promotion. Ratis waits for a leader
+     * then, although no leader can be elected without this vote. Has to be called after the start
+     * of the group, and before its first request.
+     */
+    static void startNewVoter(RaftServer.Division server) {
+        if (server.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+                && server.getRaftConf().getPeer(server.getId(), RaftPeerRole.FOLLOWER) != null) {
+            call(START_AS_PEER, server, RaftPeerRole.FOLLOWER);
+        }
+    }
+}
