@@ -26,7 +26,7 @@ final class MutantsTest {
     private void assertAnomaly(String type, String before, String after) throws Exception {
         assertFails(
                 new Mutant(type, before, after),
-                SimulationTest.class,
+                ConsistencySimulationTest.class,
                 "K4_K5_K6_K7_clientsOfAllNodesSeeOneHistory",
                 ANOMALY);
     }
