@@ -1,6 +1,8 @@
 package dev.hedgerow.server.http;
 
 import dev.hedgerow.kernel.AdmissionControl;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +22,7 @@ import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -35,24 +39,28 @@ import org.slf4j.LoggerFactory;
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final int JETTY_THREADS = 8;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Server server;
     private final ServerConnector connector;
     private final AdmissionControl admissionControl;
     private final ConnectionTracker connections;
     private final Limits limits;
+    private final Clock clock;
 
     private HttpServer(
             Server server,
             ServerConnector connector,
             AdmissionControl admissionControl,
             ConnectionTracker connections,
-            Limits limits) {
+            Limits limits,
+            Clock clock) {
         this.server = server;
         this.connector = connector;
         this.admissionControl = admissionControl;
         this.connections = connections;
         this.limits = limits;
+        this.clock = clock;
     }
 
     /**
@@ -113,7 +121,14 @@ public final class HttpServer implements AutoCloseable {
                         settings, routes, environment, admissionControl, connections, meters));
         server.setErrorHandler(new ProtocolErrors());
         server.setStopTimeout(0);
-        var httpServer = new HttpServer(server, connector, admissionControl, connections, limits);
+        var httpServer =
+                new HttpServer(
+                        server,
+                        connector,
+                        admissionControl,
+                        connections,
+                        limits,
+                        environment.clock());
         httpServer.start(settings.address());
         return httpServer;
     }
@@ -199,11 +214,27 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void stop() {
-        connections.close();
         try {
+            connector.close();
+            connections.close();
+            awaitEmptySelectors();
             server.stop();
         } catch (Exception e) {
             LOG.warn("the HTTP server did not stop cleanly", e);
+        }
+    }
+
+    /**
+     * Leaves no connection for Jetty to close when it stops. Jetty 12.1 then cancels the write in
+     * progress, and waits without end if that write has just failed: {@code SendCallback.cancel}.
+     */
+    private void awaitEmptySelectors() {
+        var selectors = connector.getSelectorManager().getBeans(ManagedSelector.class);
+        Deadline deadline = clock.deadline(CLOSE_TIMEOUT);
+        while (selectors.stream().anyMatch(selector -> selector.getTotalKeys() > 0)
+                && !Thread.currentThread().isInterrupted()
+                && !deadline.passed(clock)) {
+            clock.sleep(Duration.ofMillis(1));
         }
     }
 

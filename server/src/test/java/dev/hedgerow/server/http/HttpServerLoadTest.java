@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,8 @@ class HttpServerLoadTest {
     private final Clock clock = Environment.system().clock();
     private final List<Socket> sockets = new ArrayList<>();
     private final AtomicInteger worked = new AtomicInteger();
+    private final CompletableFuture<Throwable> writeFailure = new CompletableFuture<>();
+    private volatile @Nullable Thread writer;
     private @Nullable HttpServer started;
 
     record Thing(List<Object> values) {}
@@ -57,7 +61,7 @@ class HttpServerLoadTest {
                         List.of(
                                 Route.probe("/healthz", _ -> Reply.ok(Map.of("status", "alive"))),
                                 Route.get("/things", _ -> Reply.ok(List.of(1, 2))),
-                                Route.get("/lines", _ -> Reply.lines(HttpServerLoadTest::endless)),
+                                Route.get("/lines", _ -> Reply.lines(this::endless)),
                                 Route.get("/work", _ -> Reply.lines(this::work)),
                                 Route.get("/large", HttpServerLoadTest::large),
                                 Route.post("/forms", HttpServerLoadTest::form),
@@ -89,9 +93,15 @@ class HttpServerLoadTest {
         }
     }
 
-    private static void endless(LineSink lines) {
-        while (true) {
-            lines.line("x".repeat(1000));
+    private void endless(LineSink lines) {
+        writer = Thread.currentThread();
+        try {
+            while (true) {
+                lines.line("x".repeat(1000));
+            }
+        } catch (ClientDisconnected e) {
+            writeFailure.complete(e);
+            throw e;
         }
     }
 
@@ -168,6 +178,18 @@ class HttpServerLoadTest {
 
         assertThat(get("/things")).endsWith("[1,2]");
         assertThat(get("/healthz")).endsWith("{\"status\":\"alive\"}");
+    }
+
+    /** Jetty's cancellation hangs if the write fails at that moment, which a test cannot force. */
+    @Test
+    void stopEndsWritesWithoutJettysCancellation() throws IOException {
+        start(10, 5, timeouts(LONG, LONG));
+        var _ = send("GET /lines HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        until(() -> writer != null && writer.getState() == Thread.State.WAITING);
+
+        front().close();
+
+        assertThat(writeFailure.join()).hasRootCauseInstanceOf(ClosedChannelException.class);
     }
 
     private void until(java.util.function.BooleanSupplier condition) {

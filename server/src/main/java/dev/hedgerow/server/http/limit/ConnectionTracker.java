@@ -62,7 +62,9 @@ public final class ConnectionTracker implements Connection.Listener, AutoCloseab
             if (open.contains(added)) {
                 return;
             }
-            if (open.size() >= connectionsMax) {
+            if (!running) {
+                surplus = added;
+            } else if (open.size() >= connectionsMax) {
                 surplus = longest(idle).or(() -> longest(writing)).orElse(added);
                 forget(surplus);
             }
@@ -191,15 +193,18 @@ public final class ConnectionTracker implements Connection.Listener, AutoCloseab
         }
     }
 
-    /** Stops the checks of deadlines. */
+    /** Closes all connections, also those that open later, and stops the checks of deadlines. */
     @Override
     public void close() {
+        List<EndPoint> all;
         lock.lock();
         try {
             running = false;
             stopped.signalAll();
+            all = List.copyOf(open);
         } finally {
             lock.unlock();
         }
+        all.forEach(EndPoint::close);
     }
 }
