@@ -43,11 +43,13 @@ public final class Cluster {
     /** How long the certificate for clients is valid. Some of them accept no longer time. */
     private static final Duration CERTIFICATE_VALID = Duration.ofDays(90);
 
+    /** How much of its log each group keeps by default. */
+    public static final long LOG_BYTES = 256L << 20;
+
     /** Names of this machine, which every certificate for clients has. */
     private static final List<String> LOCAL_NAMES = List.of("localhost", "127.0.0.1", "::1");
 
     private static final System.Logger LOG = System.getLogger(Cluster.class.getName());
-    private static final long LOG_BYTES = 256L << 20;
 
     /** Free space without which a node does not start, because it would soon end again. */
     private static final long ROOM_MIN = 16L << 20;
@@ -86,9 +88,11 @@ public final class Cluster {
     }
 
     /**
+     * The cluster of a data folder; empty if its node runs alone.
+     *
      * @param logBytes how much of the log is kept for nodes that were stopped, approximately
      */
-    static Optional<Cluster> of(Path data, Environment environment, long logBytes) {
+    public static Optional<Cluster> of(Path data, Environment environment, long logBytes) {
         var folder = new ClusterFolder(data);
         return folder.settings()
                 .map(settings -> new Cluster(data, folder, settings, environment, logBytes));

@@ -145,7 +145,7 @@ public final class PackagedCluster implements AutoCloseable {
         var _ = client(other, PATIENCE).cluster().remove(id(number));
     }
 
-    /** Kills a removed node, and lets a new one join in its place. */
+    /** Kills a node, deletes its data, and lets a new one join in its place. */
     public void replace(int number) {
         nodes.get(number).kill();
         try (Stream<Path> files = Files.walk(data(number))) {

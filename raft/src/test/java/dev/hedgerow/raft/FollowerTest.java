@@ -22,13 +22,17 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.raftlog.RaftLogBase;
@@ -60,6 +64,11 @@ final class FollowerTest {
     /** Starts the node. Its handlers run on the thread of the caller. */
     private void start(TestCluster cluster) throws IOException {
         cluster.foundWithOneRunning(3);
+        serve(cluster);
+        var _ = append(cluster, 0, 2);
+    }
+
+    private void serve(TestCluster cluster) throws IOException {
         var direct =
                 new PeerTransport() {
                     @Override
@@ -84,7 +93,6 @@ final class FollowerTest {
         ServerFactory.cast(new PeerRpcType().newFactory(context.parameters()))
                 .newRaftServerRpc(cluster.ratis(0).server())
                 .start();
-        var _ = append(cluster, 0, 2);
     }
 
     private byte[] send(String service, int sender, MessageLite request) {
@@ -101,6 +109,35 @@ final class FollowerTest {
                         .setStateMachineLogEntry(
                                 StateMachineLogEntryProto.newBuilder()
                                         .setClientId(ClientId.randomId().toByteString()));
+        return append(cluster, entry.build());
+    }
+
+    /** Appends a configuration in which this node is a learner or a voter. */
+    private void appendMembers(TestCluster cluster, long index, RaftPeerRole role) {
+        var members = RaftConfigurationProto.newBuilder();
+        for (RaftPeer peer : cluster.ratis(0).division().getGroup().getPeers()) {
+            boolean isLearner =
+                    role == RaftPeerRole.LISTENER
+                            && peer.getId().equals(cluster.ratis(0).server().getId());
+            if (isLearner) {
+                members.addListeners(peer.getRaftPeerProto().toBuilder().setStartupRole(role));
+            } else {
+                members.addPeers(
+                        peer.getRaftPeerProto().toBuilder().setStartupRole(RaftPeerRole.FOLLOWER));
+            }
+        }
+        var _ =
+                append(
+                        cluster,
+                        LogEntryProto.newBuilder()
+                                .setTerm(2)
+                                .setIndex(index)
+                                .setConfigurationEntry(members)
+                                .build());
+    }
+
+    private byte[] append(TestCluster cluster, LogEntryProto entry) {
+        long index = entry.getIndex();
         var request =
                 AppendEntriesRequestProto.newBuilder()
                         .setServerRequest(header(cluster, LEADER))
@@ -182,6 +219,35 @@ final class FollowerTest {
                                     .getSuccess();
 
             assertThat(votesDuringAnAppend(cluster, vote)).isTrue();
+        }
+    }
+
+    @Test
+    void learnerIsPromotedWhileItsElectionTimerExpires() throws IOException {
+        try (var cluster = new TestCluster(folder)) {
+            start(cluster);
+            appendMembers(cluster, 1, RaftPeerRole.LISTENER);
+            cluster.close(0);
+            cluster.open(0);
+            serve(cluster);
+            RaftServer.Division node = cluster.ratis(0).division();
+            assertThat(node.getInfo().isListener()).isTrue();
+            Thread timer =
+                    Thread.getAllStackTraces().keySet().stream()
+                            .filter(thread ->
+                                    thread.getName().equals(node.getMemberId() + "-FollowerState"))
+                            .findFirst()
+                            .orElseThrow();
+
+            // Ratis holds this lock while it appends
+            synchronized (node) {
+                while (timer.getState() != Thread.State.BLOCKED) {
+                    assertThat(timer.isAlive()).isTrue();
+                }
+                appendMembers(cluster, 2, RaftPeerRole.FOLLOWER);
+            }
+
+            assertThat(node.getInfo().isListener()).isFalse();
         }
     }
 

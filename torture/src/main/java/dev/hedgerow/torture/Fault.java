@@ -23,6 +23,15 @@ public enum Fault {
     MOVE(false),
     /** A node is removed and goes on for some time, and a new one joins. */
     REPLACE(false),
+
+    /** SIGKILL of a node. A new one joins while it is down, and then it is removed. */
+    REPLACE_LOST(false),
+
+    /**
+     * A node is stopped or killed while the others write more than their logs keep. It then has to
+     * copy the store.
+     */
+    FALL_BEHIND(false),
     /** SIGKILL of a node, then a start with monotonic clocks that show another time. */
     SHIFT_CLOCKS(true),
     /** The wall clock of a running node jumps forward and back. It needs libfaketime. */

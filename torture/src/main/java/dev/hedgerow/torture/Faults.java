@@ -2,6 +2,7 @@ package dev.hedgerow.torture;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.ClusterMembers;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class Faults {
     /** The node whose disk can be filled. */
     static final int SMALL = PackagedCluster.size() - 1;
+
+    /** The smallest log and write buffers. The log keeps what is only in a write buffer. */
+    static final List<String> SMALL_LOG = List.of("--cluster-log", "8", "--store-memory", "16");
+
+    /** More than such a log keeps. */
+    private static final long MISSED_BYTES = 48L << 20;
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int GROUPS = 3;
@@ -75,6 +82,8 @@ final class Faults {
                             case TRANSFER -> transfer(other) + transferGroups();
                             case MOVE -> move(other);
                             case REPLACE -> replace(node);
+                            case REPLACE_LOST -> replaceLost(node);
+                            case FALL_BEHIND -> fallBehind(node);
                             case FILL_DISK -> fillDisk();
                             case ISOLATE, ISOLATE_ALL, LOSE_SENT, LOSE_RECEIVED, BRIDGE ->
                                     cut(fault, node);
@@ -217,9 +226,23 @@ final class Faults {
         }
     }
 
-    /** Each table gets segments in all groups, so that its transactions use several. */
     private String move(int asked) {
         var members = cluster.client(asked, PATIENCE).cluster();
+        String refusal = "";
+        try {
+            moveAll(members);
+        } catch (ClientException e) {
+            // a move needs a moment without other transactions, which an overloaded cluster lacks
+            refusal = ", not all ranges: " + e.getMessage();
+        }
+        return "%s, log entries of the groups: %s"
+                .formatted(
+                        refusal,
+                        members.ranges().groups().stream().map(Cluster.Group::committed).toList());
+    }
+
+    /** Each table gets segments in all groups, so that its transactions use several. */
+    private void moveAll(ClusterMembers members) {
         int first = random.nextInt(SEGMENTS);
         for (int i = 0; i < SEGMENTS; i++) {
             Optional<String> segment = Optional.of((first + i) % SEGMENTS + "/" + SEGMENTS);
@@ -231,8 +254,6 @@ final class Faults {
                 List.of(TransferWorkload.GRAPH, GraphRegisters.GRAPH, SetWorkload.GRAPH)) {
             var _ = members.move(Cluster.Move.ofGraph(graph, random.nextInt(GROUPS)));
         }
-        return ", log entries of the groups: "
-                + members.ranges().groups().stream().map(Cluster.Group::committed).toList();
     }
 
     private String replace(int node) {
@@ -245,6 +266,37 @@ final class Faults {
         cluster.replace(node);
         endpoints.connect(node, node(node));
         return "";
+    }
+
+    private String replaceLost(int node) {
+        String lost = cluster.id(node);
+        cluster.replace(node);
+        endpoints.connect(node, node(node));
+        sleep(0, 2_000);
+        var _ = cluster.client(node, PATIENCE).cluster().remove(lost);
+        return "";
+    }
+
+    private String fallBehind(int node) {
+        boolean isKilled = random.nextBoolean();
+        if (isKilled) {
+            node(node).kill();
+        } else {
+            node(node).pause();
+        }
+        Endpoint other = endpoints.get((node + 1) % PackagedCluster.size());
+        var end = clock.deadline(PATIENCE);
+        long bytes = 0;
+        while (bytes < MISSED_BYTES && !end.passed(clock)) {
+            bytes += TableRegisters.writeLarge(other);
+        }
+        if (isKilled) {
+            start(node);
+        } else {
+            node(node).resume();
+        }
+        return ", %s during %d MiB of writes"
+                .formatted(isKilled ? "killed" : "stopped", bytes >> 20);
     }
 
     private String cut(Fault fault, int node) {
@@ -279,7 +331,7 @@ final class Faults {
         // the log has reserved some room, which small writes would not use up
         var end = clock.deadline(FULL);
         while (!end.passed(clock)) {
-            TableRegisters.writeLarge(endpoints.get((SMALL + 1) % PackagedCluster.size()));
+            long _ = TableRegisters.writeLarge(endpoints.get((SMALL + 1) % PackagedCluster.size()));
         }
         full.makeRoom();
         boolean runs = node(SMALL).isRunning();

@@ -80,7 +80,7 @@ final class TableRegisters implements Registers {
     }
 
     /** Writes an item that no read returns, and that needs much room. */
-    static void writeLarge(Endpoint node) {
+    static long writeLarge(Endpoint node) {
         AttributeValue content = AttributeValue.fromS("x".repeat(LARGE_BYTES));
         try {
             var _ =
@@ -93,8 +93,10 @@ final class TableRegisters implements Registers {
                                                             AttributeValue.fromS("large"),
                                                             VALUE,
                                                             content)));
+            return LARGE_BYTES;
         } catch (SdkException _) {
-            // the disk is full, as intended
+            // a disk is full or a node is down, as intended
+            return 0;
         }
     }
 }

@@ -81,6 +81,10 @@ public final class Torture {
                                 "The nodes share this machine's network, so these faults are left out: %s. %s"
                                         .formatted(missing(faults), cause))
                         .orElse("Each node has its own network"));
+        var flags = new ArrayList<>(List.of("--dynamodb-port", "0"));
+        if (possible.contains(Fault.FALL_BEHIND)) {
+            flags.addAll(Faults.SMALL_LOG);
+        }
         try (NetworkNamespaces network =
                         obstacle.isPresent()
                                 ? null
@@ -96,7 +100,7 @@ public final class Torture {
                                 folder,
                                 environment,
                                 Optional.ofNullable(network),
-                                List.of("--dynamodb-port", "0"))) {
+                                flags)) {
             cluster.start();
             var endpoints = new Endpoints(cluster.nodes());
             var registers =

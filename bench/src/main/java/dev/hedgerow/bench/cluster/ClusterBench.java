@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** Measures three packaged nodes that form a cluster. */
 public final class ClusterBench implements Benchmark {
@@ -68,9 +70,10 @@ public final class ClusterBench implements Benchmark {
             report.doing("starting a cluster and a single node");
             node.start();
             cluster.start();
-            idle(cluster, report);
+            idle("in the first minute of the processes", cluster, report);
             PutLoad load = putLoad(cluster.nodes());
             puts(load, WARMING, cluster.nodes(), report);
+            idle("after these writes", cluster, report);
             commits(List.of(node), cluster.nodes(), report);
             withThreeGroups(cluster, load, report);
         }
@@ -89,7 +92,7 @@ public final class ClusterBench implements Benchmark {
                     "graph commits, %d writers: cluster %s",
                     writers, commits(cluster.nodes(), writers, MEASURED));
         }
-        idle(cluster, report);
+        idle("after these writes", cluster, report);
     }
 
     private static long entries(PackagedCluster cluster) {
@@ -105,22 +108,33 @@ public final class ClusterBench implements Benchmark {
                 .sum();
     }
 
-    private static void idle(PackagedCluster cluster, Report report) throws IOException {
+    private static void idle(String when, PackagedCluster cluster, Report report)
+            throws IOException {
         report.doing("an idle cluster");
         long entries = entries(cluster);
         ENVIRONMENT.clock().sleep(SETTLING);
         List<PackagedNode> nodes = cluster.nodes();
-        long before = processorNanos(nodes);
+        long[] before = nodes.stream().mapToLong(node -> processorNanos(List.of(node))).toArray();
         ENVIRONMENT.clock().sleep(IDLE);
-        double share = 100.0 * (processorNanos(nodes) - before) / IDLE.toNanos() / nodes.size();
+        DoubleSummaryStatistics shares =
+                IntStream.range(0, nodes.size())
+                        .mapToDouble(i ->
+                                100.0
+                                        * (processorNanos(List.of(nodes.get(i))) - before[i])
+                                        / IDLE.toNanos())
+                        .summaryStatistics();
         entries = entries(cluster) - entries;
         long most = 0;
         for (PackagedNode node : nodes) {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));
         }
         report.line(
-                "idle: %.2f %% of a core a node, at most %d MiB resident, %.0f log entries a minute",
-                share, most, 60.0 * entries / SETTLING.plus(IDLE).toSeconds());
+                "idle %s: %.2f %% of a core a node, at most %.2f %%; at most %d MiB resident, %.0f log entries a minute",
+                when,
+                shares.getAverage(),
+                shares.getMax(),
+                most,
+                60.0 * entries / SETTLING.plus(IDLE).toSeconds());
     }
 
     private static PutLoad putLoad(List<PackagedNode> nodes) throws InterruptedException {

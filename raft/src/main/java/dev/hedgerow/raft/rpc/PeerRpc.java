@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -50,6 +52,7 @@ final class PeerRpc implements RaftServerRpc {
 
     private final RaftServer server;
     private final PeerRpcType.Context context;
+    private final List<RaftServer.Division> started = new CopyOnWriteArrayList<>();
     private final ReentrantLock turn = new ReentrantLock();
 
     private interface Call {
@@ -64,7 +67,9 @@ final class PeerRpc implements RaftServerRpc {
     @Override
     public void start() throws IOException {
         for (RaftGroupId group : server.getGroupIds()) {
-            RatisInternals.startNewVoter(server.getDivision(group));
+            RaftServer.Division division = server.getDivision(group);
+            RatisInternals.startNewVoter(division);
+            started.add(division);
         }
         serve(VOTE, alone(in -> server.requestVote(RequestVoteRequestProto.parseFrom(in))));
         serve(APPEND, alone(this::append));
@@ -186,6 +191,7 @@ final class PeerRpc implements RaftServerRpc {
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
         peers.forEach(context.learned());
+        started.forEach(RatisInternals::detachElectionTimer);
     }
 
     @Override

@@ -1,26 +1,42 @@
 package dev.hedgerow.raft.rpc;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 
-/** Corrects two states of Apache Ratis 3.3.0 for which it has no public method (decision 0037). */
+/** Corrects states of Apache Ratis 3.3.0 for which it has no public method (decision 0037). */
 final class RatisInternals {
+    private static final String PACKAGE = "org.apache.ratis.server.impl.";
     private static final String UNSUPPORTED = "This version of Apache Ratis is not supported";
     private static final Method CATCH_UP = find("FollowerInfoImpl", "catchUp");
     private static final Method START_AS_PEER =
             find("RaftServerImpl", "startAsPeer", RaftPeerRole.class);
 
+    private static final Method ROLE = find("RaftServerImpl", "getRole");
+    private static final Method FOLLOWER_STATE = find("RoleInfo", "getFollowerState");
+    private static final Field STOPPED = field("FollowerState", "stopped");
+
     private RatisInternals() {}
+
+    private static Field field(String type, String name) {
+        try {
+            Field field = Class.forName(PACKAGE + type).getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(UNSUPPORTED, e);
+        }
+    }
 
     private static Method find(String type, String name, Class<?>... parameters) {
         try {
-            Method method =
-                    Class.forName("org.apache.ratis.server.impl." + type)
-                            .getDeclaredMethod(name, parameters);
+            Method method = Class.forName(PACKAGE + type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException e) {
@@ -67,6 +83,28 @@ final class RatisInternals {
         if (server.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
                 && server.getRaftConf().getPeer(server.getId(), RaftPeerRole.FOLLOWER) != null) {
             call(START_AS_PEER, server, RaftPeerRole.FOLLOWER);
+        }
+    }
+
+    /**
+     * Lets the promotion of a learner go on while the thread of its election timer still runs. Has
+     * to be called when Ratis takes over a configuration.
+     *
+     * <p>Ratis holds the lock of the server while it waits for the end of this thread, and the
+     * thread needs the same lock at each timeout. A timer that was stopped starts no election, so
+     * the wait is not necessary.
+     */
+    static void detachElectionTimer(RaftServer.Division server) {
+        if (!server.getInfo().isListener()) {
+            return;
+        }
+        try {
+            var timer = (Optional<?>) FOLLOWER_STATE.invoke(ROLE.invoke(server));
+            if (timer.isPresent()) {
+                ((CompletableFuture<?>) STOPPED.get(timer.get())).complete(null);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(UNSUPPORTED, e);
         }
     }
 }

@@ -42,8 +42,10 @@ public final class ClusterStart {
      *
      * @throws HedgerowException WRONG_STATE if files of two nodes were mixed
      */
-    static Optional<Cluster> member(Path data, Environment environment) {
-        Optional<Cluster> cluster = Cluster.of(data, environment);
+    static Optional<Cluster> member(NodeConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        Optional<Cluster> cluster =
+                Cluster.of(data, environment, configuration.cluster().logBytes());
         cluster.ifPresent(member ->
                 Identity.read(data)
                         .filter(own -> !own.instance().equals(member.self()))

@@ -180,7 +180,11 @@ public final class ConfigurationReader {
                 new NodeConfiguration.LogOptions(
                         word(NodeOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
                         word(NodeOption.LOG_LEVEL, List.of("error", "warning", "info", "debug")));
-        Optional<Join> join = join();
+        var cluster =
+                new ClusterOptions(
+                        value(NodeOption.CLUSTER_ADDRESS).text(),
+                        (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
+                        join());
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.INVALID_CONFIGURATION,
@@ -195,7 +199,7 @@ public final class ConfigurationReader {
                 new NodeConfiguration.StoreSettings(retention, storeMemory),
                 quotas,
                 logs,
-                new ClusterOptions(value(NodeOption.CLUSTER_ADDRESS).text(), join));
+                cluster);
     }
 
     private Optional<Join> join() {

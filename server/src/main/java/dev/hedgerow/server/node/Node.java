@@ -64,7 +64,7 @@ public final class Node implements AutoCloseable {
     private final String id;
 
     private Node(NodeConfiguration configuration, String address, Environment environment) {
-        cluster = ClusterStart.member(configuration.data(), environment);
+        cluster = ClusterStart.member(configuration, environment);
         store = new StartupStore(store(configuration, environment));
         Identity identity = Identity.next(configuration.data(), store, environment);
         var volumes = new LocalVolumes(configuration.data().resolve("volumes"));

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.service.Quotas;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -34,11 +35,12 @@ public record NodeConfiguration(
      *
      * @param address at which other nodes reach this one, {@code HOST:PORT}. A member keeps the one
      *     of its first start.
+     * @param logBytes how much of its log each group keeps for nodes that are behind
      * @param join empty if the node runs alone, or is a member already
      */
-    public record ClusterOptions(String address, Optional<Join> join) {
+    public record ClusterOptions(String address, long logBytes, Optional<Join> join) {
         public static final ClusterOptions ALONE =
-                new ClusterOptions("127.0.0.1:0", Optional.empty());
+                new ClusterOptions("127.0.0.1:0", Cluster.LOG_BYTES, Optional.empty());
     }
 
     /**

@@ -140,6 +140,11 @@ public enum NodeOption {
             "HOST:PORT",
             "The address for the other nodes of a cluster. They use TLS with certificates of the cluster. "
                     + "A member keeps the address of its first start. With port 0 the node chooses a free port."),
+    CLUSTER_LOG(
+            "cluster-log",
+            "256",
+            "8 to 65536",
+            "How much of its log each Raft group keeps on disk, in MiB. A node that misses more copies the store."),
     JOIN(
             "join",
             "none",

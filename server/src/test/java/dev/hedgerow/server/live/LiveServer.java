@@ -89,6 +89,7 @@ final class LiveServer implements AutoCloseable {
         var options =
                 new ClusterOptions(
                         "127.0.0.1:0",
+                        ClusterOptions.ALONE.logBytes(),
                         Optional.of(new NodeConfiguration.Join(member.url(""), token)));
         return new LiveServer(
                 folder, Limits.DEFAULT, Quotas.DEFAULT, new Mode(options, false, Optional.empty()));

@@ -31,11 +31,11 @@ final class ClusterStartTest {
         NodeConfiguration other = configuration("other");
         var _ = ClusterStart.found(one, environment);
         var _ = ClusterStart.found(other, environment);
-        assertThat(ClusterStart.member(one.data(), environment)).isPresent();
+        assertThat(ClusterStart.member(one, environment)).isPresent();
         Path identity = one.data().resolve("identity");
         Files.delete(identity);
         Files.copy(other.data().resolve("identity"), identity);
-        assertThatThrownBy(() -> ClusterStart.member(one.data(), environment))
+        assertThatThrownBy(() -> ClusterStart.member(one, environment))
                 .hasMessageContaining("restore the files of one node");
     }
 
