@@ -214,7 +214,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-ea -Xmx1g ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+          <argLine>-ea -Xmx1g -XX:+UseSerialGC ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <!-- a module's tests that hang are a failure, too -->
           <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
           <properties>

@@ -142,7 +142,8 @@ public final class Cluster {
                 new StoreCopies(
                                 store,
                                 data.resolve("scratch").resolve("images"),
-                                environment.clock())
+                                groups::holdLogs,
+                                environment)
                         .serve(log.transport());
                 if (copied) {
                     enter(requests);

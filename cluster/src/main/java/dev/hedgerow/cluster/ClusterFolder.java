@@ -25,6 +25,7 @@ final class ClusterFolder {
     private static final String SECRET = "secret";
     private static final String COPIED = "copied";
     private static final String SOURCE = "source.json";
+    private static final String REPLACED = "replaced.json";
 
     private final Path folder;
 
@@ -101,6 +102,15 @@ final class ClusterFolder {
 
     void write(StoreDownload.Source source) {
         DurableFiles.write(folder.resolve(SOURCE), Json.write(source));
+    }
+
+    /** What the store had before a copy began to replace it. */
+    Optional<StoreDownload.Replaced> replaced() {
+        return json(REPLACED, StoreDownload.Replaced.class);
+    }
+
+    void write(StoreDownload.Replaced replaced) {
+        DurableFiles.write(folder.resolve(REPLACED), Json.write(replaced));
     }
 
     void setCopied(boolean copied) {

@@ -4,8 +4,10 @@ import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.fleet.DurableFiles;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
@@ -14,11 +16,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -32,26 +37,43 @@ final class StoreCopies {
     /** The size of a part. */
     static final int PART_BYTES = 4 << 20;
 
-    private static final Duration IDLE_MAX = Duration.ofMinutes(5);
+    static final Duration IDLE_MAX = Duration.ofMinutes(5);
+
+    /** The logs are held for this time longer than twice the time that a copy has taken. */
+    private static final Duration HOLD_MIN = Duration.ofSeconds(30);
+
+    private static final Duration HOLD_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Store store;
     private final Path folder;
+    private final Consumer<Duration> holdLogs;
+    private final Environment environment;
     private final Clock clock;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<InstanceId, Deadline> open = new ConcurrentHashMap<>();
+
+    /** One backup is made at a time, because it reads the whole store. */
+    private final ReentrantLock backups = new ReentrantLock();
+
+    private final Map<InstanceId, Copy> open = new ConcurrentHashMap<>();
 
     /**
      * @param folder for the copies; on the disk of the store they need no space
+     * @param holdLogs makes the members keep their newer entries for some time, without blocking
      */
-    StoreCopies(Store store, Path folder, Clock clock) {
+    StoreCopies(Store store, Path folder, Consumer<Duration> holdLogs, Environment environment) {
         this.store = store;
         this.folder = folder;
-        this.clock = clock;
+        this.holdLogs = holdLogs;
+        this.environment = environment;
+        clock = environment.clock();
     }
 
     /** What the other node wants. */
     enum Kind {
         BEGIN,
+
+        /** The answer is empty until the backup is complete, which takes long for a large store. */
+        CONTENT,
         READ,
         END
     }
@@ -78,35 +100,117 @@ final class StoreCopies {
     }
 
     private byte[] answer(InstanceId from, Request request) {
-        return switch (request.kind()) {
-            case BEGIN -> Json.write(begin(from));
-            case READ -> read(from, request);
-            case END -> {
-                end(from);
-                yield new byte[0];
+        switch (request.kind()) {
+            case BEGIN -> begin(from);
+            case CONTENT -> {
+                return requested(from).content().map(Json::write).orElse(new byte[0]);
             }
-        };
-    }
-
-    private Content begin(InstanceId node) {
-        lock.lock();
-        try {
-            List.copyOf(open.entrySet()).stream()
-                    .filter(each -> each.getValue().passed(clock))
-                    .forEach(each -> end(each.getKey()));
-            end(node);
-            Path copy = copy(node);
-            DurableFiles.make(folder);
-            var _ = store.backup(copy);
-            open.put(node, clock.deadline(IDLE_MAX));
-            return content(copy);
-        } finally {
-            lock.unlock();
+            case READ -> {
+                return read(requested(from).files, request);
+            }
+            case END -> Optional.ofNullable(open.remove(from)).ifPresent(Copy::end);
         }
+        return new byte[0];
     }
 
-    private Path copy(InstanceId node) {
-        return folder.resolve(node.value());
+    private void begin(InstanceId node) {
+        var copy = new Copy(node);
+        Optional.ofNullable(open.put(node, copy)).ifPresent(Copy::end);
+        copy.renew();
+        environment.threads().startDedicated("store-copy", copy::run);
+    }
+
+    private Copy requested(InstanceId node) {
+        Copy copy = open.get(node);
+        if (copy == null) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND, "This node has no copy of the store for %s".formatted(node));
+        }
+        copy.renew();
+        return copy;
+    }
+
+    /** One copy. Its thread makes the files and deletes them. */
+    private final class Copy {
+        private final InstanceId node;
+        private final Path files = folder.resolve(new Ids(environment).body());
+        private final long begun = clock.nanos();
+        private final CompletableFuture<Content> made = new CompletableFuture<>();
+        private final ReentrantLock lock = new ReentrantLock();
+        private final Condition ended = lock.newCondition();
+        private volatile boolean hasEnded;
+        private volatile Deadline idle = clock.deadline(IDLE_MAX);
+        private volatile Deadline nextHold = clock.deadline(Duration.ZERO);
+
+        Copy(InstanceId node) {
+            this.node = node;
+        }
+
+        void renew() {
+            idle = clock.deadline(IDLE_MAX);
+            if (nextHold.passed(clock)) {
+                nextHold = clock.deadline(HOLD_INTERVAL);
+                // the other node restores the copy, and then applies what was written meanwhile
+                holdLogs.accept(HOLD_MIN.plusNanos(2 * (clock.nanos() - begun)));
+            }
+        }
+
+        Optional<Content> content() {
+            if (made.isCompletedExceptionally()) {
+                throw HedgerowException.causedBy(
+                        made.exceptionNow(),
+                        Failure.UNAVAILABLE,
+                        "The other node could not make a copy: %s"
+                                .formatted(made.exceptionNow().getMessage()));
+            }
+            return made.isDone() ? Optional.of(made.join()) : Optional.empty();
+        }
+
+        void run() {
+            try {
+                make();
+                awaitEnd();
+            } finally {
+                open.remove(node, this);
+                DurableFiles.delete(files);
+            }
+        }
+
+        private void make() {
+            backups.lock();
+            try {
+                if (!hasEnded) {
+                    DurableFiles.make(folder);
+                    var _ = store.backup(files);
+                    made.complete(StoreCopies.content(files));
+                }
+            } catch (RuntimeException e) {
+                made.completeExceptionally(e);
+            } finally {
+                backups.unlock();
+            }
+        }
+
+        private void awaitEnd() {
+            lock.lock();
+            try {
+                while (!hasEnded && !idle.passed(clock)) {
+                    clock.await(lock, ended, idle.left(clock));
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        void end() {
+            lock.lock();
+            try {
+                hasEnded = true;
+                ended.signalAll();
+            } finally {
+                lock.unlock();
+            }
+        }
     }
 
     private static Content content(Path copy) {
@@ -121,13 +225,7 @@ final class StoreCopies {
         return new Content(files);
     }
 
-    private byte[] read(InstanceId node, Request request) {
-        if (!open.containsKey(node)) {
-            throw HedgerowException.of(
-                    Failure.NOT_FOUND, "This node has no copy of the store for %s".formatted(node));
-        }
-        open.put(node, clock.deadline(IDLE_MAX));
-        Path copy = copy(node);
+    private static byte[] read(Path copy, Request request) {
         Path file = copy.resolve(request.file()).normalize();
         if (!file.startsWith(copy)) {
             throw HedgerowException.of(
@@ -146,24 +244,36 @@ final class StoreCopies {
         }
     }
 
-    private void end(InstanceId node) {
-        open.remove(node);
-        DurableFiles.delete(copy(node));
-    }
-
     /** Copies the store of another node into a new folder, as a backup. */
-    static void fetch(PeerTransport transport, InstanceId source, Path target) {
+    static void fetch(PeerTransport transport, InstanceId source, Path target, Clock clock) {
         var copy = new RemoteCopy(transport, source);
-        Content content = Json.read(copy.request(Kind.BEGIN, "", 0), Content.class);
-        for (Map.Entry<String, Long> file : content.files().entrySet()) {
-            copy.read(file.getKey(), file.getValue(), target);
+        var _ = copy.request(Kind.BEGIN, "", 0);
+        try (copy) {
+            copy.awaitContent(clock).files().forEach((name, size) -> copy.read(name, size, target));
         }
-        copy.request(Kind.END, "", 0);
     }
 
-    private record RemoteCopy(PeerTransport transport, InstanceId source) {
-        /** The first answer needs the most time: the other node writes what is in its memory. */
-        private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private record RemoteCopy(PeerTransport transport, InstanceId source) implements AutoCloseable {
+        private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+        Content awaitContent(Clock clock) {
+            while (true) {
+                byte[] answer = request(Kind.CONTENT, "", 0);
+                if (answer.length > 0) {
+                    return Json.read(answer, Content.class);
+                }
+                clock.sleep(POLL);
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                var _ = request(Kind.END, "", 0);
+            } catch (HedgerowException _) {
+                // the other node deletes a copy that nobody reads
+            }
+        }
 
         byte[] request(Kind kind, String file, long offset) {
             return transport.request(

@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -31,6 +32,13 @@ record StoreDownload(
 
     /** A member that can give a copy. */
     record Source(String node, String address) {}
+
+    /** For each group, the newest log entry of a store that a copy replaces. */
+    record Replaced(List<Long> logIndexes) {
+        Replaced {
+            logIndexes = List.copyOf(logIndexes);
+        }
+    }
 
     /**
      * For a node without a complete store. The source of an interrupted copy is the first one,
@@ -65,10 +73,13 @@ record StoreDownload(
         Path image = data.resolve("scratch").resolve("store-image");
         try (var _ = groups.system()) {
             DurableFiles.delete(image);
+            var folder = new ClusterFolder(data);
+            if (folder.isCopied()) {
+                folder.write(new Replaced(Backups.logIndexesOfStore(data.resolve("store"))));
+            }
             if (!fetch(groups, new InstanceId(source.node()), image)) {
                 return false;
             }
-            var folder = new ClusterFolder(data);
             folder.write(source);
             folder.setCopied(false);
             DurableFiles.delete(data.resolve("store"));
@@ -80,10 +91,29 @@ record StoreDownload(
         }
     }
 
+    /**
+     * This node's logs have dropped entries that its store had. With an older copy, they would be
+     * missing in both.
+     */
+    private void requireNewer(InstanceId member, Path image) {
+        List<Long> own =
+                new ClusterFolder(data).replaced().map(Replaced::logIndexes).orElse(List.of());
+        List<Long> copied = Backups.logIndexes(image);
+        for (int number = 0; number < own.size(); number++) {
+            if (copied.get(number) < own.get(number)) {
+                throw HedgerowException.of(
+                        Failure.NOT_READY,
+                        "%s has applied entry %d of group %d, and this node entry %d"
+                                .formatted(member, copied.get(number), number, own.get(number)));
+            }
+        }
+    }
+
     private boolean fetch(RatisGroups groups, InstanceId member, Path image) {
         LOG.log(Level.INFO, "This node copies the store of {0}", member);
         try {
-            StoreCopies.fetch(groups.transport(), member, image);
+            StoreCopies.fetch(groups.transport(), member, image, environment.clock());
+            requireNewer(member, image);
             groups.copyConfigurations(member);
             return true;
         } catch (HedgerowException e) {

@@ -341,6 +341,21 @@ class ClusterTest {
         write(founder.store(), 3);
         assertThat(has(again.store(), 3)).as("an entry after the copy").isTrue();
         assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
+        assertThat(new ClusterFolder(second).replaced().orElseThrow().logIndexes().getFirst())
+                .isPositive();
+    }
+
+    @Test
+    void copyThatIsOlderThanTheReplacedStoreIsRefused() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        // as after a crash in the middle of a copy from a member that is down now
+        new ClusterFolder(second).write(new StoreDownload.Replaced(List.of(0L, 900L)));
+
+        assertFailure(() -> start(second), Failure.UNAVAILABLE, "No member of the cluster gave");
     }
 
     @Test
@@ -541,11 +556,13 @@ class ClusterTest {
                     public byte[] request(
                             InstanceId node, String service, byte[] request, Duration timeout) {
                         var kind = Json.read(request, StoreCopies.Request.class).kind();
-                        return kind == StoreCopies.Kind.BEGIN ? Json.write(content) : new byte[3];
+                        return kind == StoreCopies.Kind.CONTENT ? Json.write(content) : new byte[3];
                     }
                 };
         assertFailure(
-                () -> StoreCopies.fetch(source, new Ids(environment).instance(), copy),
+                () ->
+                        StoreCopies.fetch(
+                                source, new Ids(environment).instance(), copy, environment.clock()),
                 Failure.DISK_FULL,
                 "a.sst could not be written");
     }

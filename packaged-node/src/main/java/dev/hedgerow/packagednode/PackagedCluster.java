@@ -30,6 +30,7 @@ public final class PackagedCluster implements AutoCloseable {
     private final Optional<NetworkNamespaces> network;
     private final List<String> flags;
     private final List<PackagedNode> nodes = new ArrayList<>();
+    private boolean usesSessions;
 
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
@@ -120,8 +121,21 @@ public final class PackagedCluster implements AutoCloseable {
         return node;
     }
 
+    /**
+     * Starts each node that has its own network in its own session, for which Linux reserves an
+     * equal share of the processors. Otherwise a node that starts gets the share of one thread
+     * among all busy ones. Ctrl-C does not reach such nodes.
+     */
+    public void useSessions() {
+        usesSessions = true;
+    }
+
     private List<String> launcher(int number) {
-        return network.map(hosts -> hosts.launcher(number)).orElse(List.of());
+        var words = new ArrayList<>(network.map(hosts -> hosts.launcher(number)).orElse(List.of()));
+        if (usesSessions && network.isPresent()) {
+            words.add("setsid");
+        }
+        return words;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.hedgerow.raft;
 import dev.hedgerow.consensus.LogPosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +15,11 @@ final class LogRetention {
     /** The log drops whole files of about this size. */
     static final long PART_BYTES = 8L << 20;
 
+    /** The log keeps this many times more while a node copies the store. */
+    static final int HOLD_FACTOR = 16;
+
     private final long bytesMax;
+    private final BooleanSupplier isHeld;
     private final Deque<Part> parts = new ArrayDeque<>();
 
     /** The size of all parts, and of the entries after them. */
@@ -26,9 +31,15 @@ final class LogRetention {
 
     /**
      * @param bytesMax the approximate size of what is kept
+     * @param isHeld whether a node copies the store, and will need the entries after its copy
      */
-    LogRetention(long bytesMax) {
+    LogRetention(long bytesMax, BooleanSupplier isHeld) {
         this.bytesMax = bytesMax;
+        this.isHeld = isHeld;
+    }
+
+    long bytesMax() {
+        return bytesMax;
     }
 
     /** Counts an entry that was applied. */
@@ -48,11 +59,12 @@ final class LogRetention {
      */
     LogPosition drop(Supplier<LogPosition> durable) {
         LogPosition dropped = LogPosition.START;
-        if (total < bytesMax + PART_BYTES) {
+        long limit = (isHeld.getAsBoolean() ? HOLD_FACTOR * bytesMax : bytesMax) + PART_BYTES;
+        if (total < limit) {
             return dropped;
         }
         long newest = durable.get().index();
-        while (total >= bytesMax + PART_BYTES && parts.getFirst().last().index() <= newest) {
+        while (total >= limit && parts.getFirst().last().index() <= newest) {
             Part oldest = parts.removeFirst();
             total -= oldest.bytes();
             dropped = oldest.last();

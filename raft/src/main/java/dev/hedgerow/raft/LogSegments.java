@@ -2,6 +2,7 @@ package dev.hedgerow.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
@@ -10,7 +11,7 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
 
-/** Fits the files of a log to a store that was copied from another node. */
+/** Fits the files of a log to its store, before Ratis opens them. */
 final class LogSegments {
     private LogSegments() {}
 
@@ -34,6 +35,35 @@ final class LogSegments {
                 return;
             }
         }
+    }
+
+    /**
+     * Deletes the oldest files until about this size is left, if the store has their entries.
+     * {@link LogRetention} counts only the entries of one process, so the log of a node that often
+     * restarts would grow without limit.
+     */
+    static void trim(RaftStorage storage, TermIndex applied, long bytesMax) throws IOException {
+        List<LogSegmentPath> segments = LogSegmentPath.getLogSegmentPaths(storage);
+        long left = 0;
+        for (LogSegmentPath segment : segments) {
+            left += Files.size(segment.getPath());
+        }
+        // the start of the next file is known also if that one is still open
+        for (int i = 0; i + 1 < segments.size(); i++) {
+            Path oldest = segments.get(i).getPath();
+            left -= Files.size(oldest);
+            if (left < bytesMax + LogRetention.PART_BYTES
+                    || firstIndex(segments.get(i + 1)) > applied.getIndex()) {
+                return;
+            }
+            Files.delete(oldest);
+        }
+    }
+
+    /** Ratis names its files {@code log_FIRST-LAST} and {@code log_inprogress_FIRST}. */
+    private static long firstIndex(LogSegmentPath segment) {
+        String name = String.valueOf(segment.getPath().getFileName());
+        return Long.parseLong(name.substring(name.lastIndexOf('_') + 1).split("-", 2)[0]);
     }
 
     private static List<TermIndex> entries(LogSegmentPath segment) throws IOException {

@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class RatisGroups implements RaftGroups {
     private static final Duration REMOVAL_MAX = Duration.ofSeconds(30);
 
     private static final String CONFIGURATION = "raft-configuration";
+    private static final String HOLD = "raft-hold";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftGroupOptions options;
@@ -42,6 +44,13 @@ public final class RatisGroups implements RaftGroups {
         this.listener = listener;
         logs.add(new RatisLog(options, environment, listener));
         transport().serve(CONFIGURATION, (_, request) -> configurationFile(request[0]).read());
+        transport()
+                .serve(
+                        HOLD,
+                        (_, request) -> {
+                            system().hold(Duration.ofMillis(ByteBuffer.wrap(request).getLong()));
+                            return new byte[0];
+                        });
     }
 
     @Override
@@ -141,6 +150,26 @@ public final class RatisGroups implements RaftGroups {
                     .install(
                             transport().request(source, CONFIGURATION, new byte[] {group}, TIMEOUT),
                             options.self());
+        }
+    }
+
+    /**
+     * Makes the logs of all members keep up to 16 times as much for this time, because a node that
+     * copies the store needs the entries after its copy. It waits for no other member.
+     */
+    public void holdLogs(Duration time) {
+        system().hold(time);
+        byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(time.toMillis()).array();
+        for (InstanceId voter : system().otherVoters()) {
+            environment.threads().start("raft-hold", () -> askToHold(voter, request));
+        }
+    }
+
+    private void askToHold(InstanceId voter, byte[] request) {
+        try {
+            var _ = transport().request(voter, HOLD, request, TIMEOUT);
+        } catch (HedgerowException _) {
+            // a member that is down drops nothing, and the request is repeated during the copy
         }
     }
 

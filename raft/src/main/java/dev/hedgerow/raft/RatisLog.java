@@ -5,6 +5,8 @@ import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.StateMachine;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -13,6 +15,7 @@ import dev.hedgerow.raft.rpc.PeerRpcType;
 import dev.hedgerow.raft.transport.TlsTransport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -60,6 +64,9 @@ public final class RatisLog implements ReplicatedLog {
     private volatile @Nullable RatisStateMachine machine;
     private volatile boolean isStarted;
 
+    /** Until when a copy of the store needs the entries. All groups share it. */
+    private final AtomicReference<Deadline> hold;
+
     /** The log of the system group. */
     public RatisLog(RaftGroupOptions options, Environment environment, LogListener listener) {
         this(options, environment, listener, null, RaftGroups.SYSTEM);
@@ -82,6 +89,10 @@ public final class RatisLog implements ReplicatedLog {
         this.environment = environment;
         this.addresses = system == null ? new ConcurrentHashMap<>() : system.addresses;
         options.addresses().forEach(addresses::putIfAbsent);
+        this.hold =
+                system == null
+                        ? new AtomicReference<>(environment.clock().deadline(Duration.ZERO))
+                        : system.hold;
         this.transport =
                 system == null
                         ? new TlsTransport(
@@ -120,7 +131,7 @@ public final class RatisLog implements ReplicatedLog {
         addresses.put(node(peer.getId()), peer.getAddress());
     }
 
-    private List<InstanceId> otherVoters() {
+    List<InstanceId> otherVoters() {
         try {
             return membership().voters().getFirst().stream()
                     .filter(node -> !node.equals(options.self()))
@@ -185,6 +196,17 @@ public final class RatisLog implements ReplicatedLog {
         }
     }
 
+    /** Makes the logs of this node keep more entries, for at least this time. */
+    void hold(Duration time) {
+        Clock clock = environment.clock();
+        hold.updateAndGet(
+                until -> until.left(clock).compareTo(time) < 0 ? clock.deadline(time) : until);
+    }
+
+    boolean isHeld() {
+        return !hold.get().passed(environment.clock());
+    }
+
     boolean isStarted() {
         return isStarted;
     }
@@ -192,7 +214,9 @@ public final class RatisLog implements ReplicatedLog {
     private void startServer(StateMachine stateMachine) {
         var machine =
                 new RatisStateMachine(
-                        stateMachine, new LogRetention(options.keptBytes()), listener);
+                        stateMachine,
+                        new LogRetention(options.keptBytes(), this::isHeld),
+                        listener);
         var rpc =
                 new PeerRpcType.Context(
                         transport(),

@@ -75,6 +75,7 @@ final class RatisStateMachine extends BaseStateMachine {
             durable = TermIndex.valueOf(applied.term(), applied.index());
             setLastAppliedTermIndex(durable);
             LogSegments.discardUnlessContinues(storage, durable);
+            LogSegments.trim(storage, durable, logRetention.bytesMax());
         }
     }
 

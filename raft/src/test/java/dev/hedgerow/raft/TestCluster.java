@@ -33,6 +33,7 @@ final class TestCluster implements AutoCloseable {
     private final Map<InstanceId, String> addresses = new HashMap<>();
     private final Map<InstanceId, Store> stores = new TreeMap<>();
     private final Map<InstanceId, RatisLog> logs = new HashMap<>();
+    private final Map<Integer, RatisGroups> groups = new HashMap<>();
     private final Map<Integer, HedgerowException> failures = new ConcurrentHashMap<>();
 
     TestCluster(Path folder) {
@@ -92,6 +93,7 @@ final class TestCluster implements AutoCloseable {
                         log(number), group, node, addresses, isNew, certificate(node), 0);
         var groups = new RatisGroups(options, environment, listener(number));
         logs.put(node, groups.system());
+        this.groups.put(number, groups);
         stores.put(
                 node, Stores.open(own.resolve("store"), environment, StoreOptions.DEFAULT, groups));
     }
@@ -111,6 +113,10 @@ final class TestCluster implements AutoCloseable {
     /** Why the log of a node cannot go on, if it has reported that. */
     Optional<HedgerowException> failure(int number) {
         return Optional.ofNullable(failures.get(number));
+    }
+
+    RatisGroups groups(int number) {
+        return Objects.requireNonNull(groups.get(number));
     }
 
     RatisLog ratis(int number) {

@@ -23,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Verifies and restores backups. {@link Store#backup} creates them. */
 public final class Backups {
@@ -131,6 +133,20 @@ public final class Backups {
      */
     public static Backup restoreReplica(Path folder, Path target) {
         return restore(folder, target, _ -> {});
+    }
+
+    /** For each Raft group, the index of the newest log entry in the backup of a replica. */
+    public static List<Long> logIndexes(Path folder) {
+        return logIndexesOfStore(files(folder));
+    }
+
+    /** {@link #logIndexes} of a store that is closed. */
+    public static List<Long> logIndexesOfStore(Path folder) {
+        try (var storage = new ReadOnlyRocksDb(folder)) {
+            return IntStream.range(0, RaftGroups.GROUPS_MAX)
+                    .mapToObj(group -> StoredPosition.newest(storage::read, group).log().index())
+                    .toList();
+        }
     }
 
     private static void mergeGroups(Path folder) {

@@ -35,6 +35,12 @@ public final class Main {
                                         .formatted(arguments[i], faults));
             }
         }
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() ->
+                                ProcessHandle.current()
+                                        .descendants()
+                                        .forEach(ProcessHandle::destroyForcibly)));
         Path folder = DataFolder.create();
         System.out.printf("seed %d, data in %s%n", seed, folder);
         var torture =

@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
 public final class Torture {
     private static final Duration CALM = Duration.ofSeconds(2);
 
+    /** A shorter run shares the machine with other tests, and must not take their processors. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(1);
+
     private final Path distribution;
     private final Path folder;
     private final Environment environment;
@@ -101,6 +104,9 @@ public final class Torture {
                                 environment,
                                 Optional.ofNullable(network),
                                 flags)) {
+            if (time.compareTo(LONG_RUN) >= 0) {
+                cluster.useSessions();
+            }
             cluster.start();
             var endpoints = new Endpoints(cluster.nodes());
             var registers =
