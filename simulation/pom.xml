@@ -8,6 +8,10 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>simulation</artifactId>
+  <properties>
+    <!-- these tests run the same code for minutes -->
+    <test.compiler/>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
