@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import gc
 import json
+import signal
 import socket
 import subprocess
 import threading
@@ -107,11 +108,24 @@ def test_call_leaves_a_node_that_answers_nothing(node: Node) -> None:
             assert db.graphs() is not None
 
 
+def test_stream_of_a_stopped_node_ends(node: Node, shop: Graph) -> None:
+    token = (node.data / "token").read_text()
+    with hedgerow.connect([node.url, "http://127.0.0.1:1"], token=token) as db:
+        rows = db.graph(shop.name).stream("UNWIND range(1, 100000000) AS i RETURN i")
+        node.process.send_signal(signal.SIGSTOP)
+        try:
+            with pytest.raises(hedgerow.UnavailableError):
+                sum(1 for _ in rows)
+        finally:
+            node.process.send_signal(signal.SIGCONT)
+
+
 @contextmanager
-def _proxy(node: Node) -> Iterator[tuple[str, list[bytes]]]:
+def _proxy(node: Node, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]]:
     """Forwards connections to the node, and loses the response to the first write.
 
-    A node loses a response only by chance, so it cannot show this.
+    A node loses a response only by chance, so it cannot show this. Later writes get the refusal,
+    if there is one.
     """
     writes: list[bytes] = []
 
@@ -128,6 +142,7 @@ def _proxy(node: Node) -> Iterator[tuple[str, list[bytes]]]:
                     writes.append(request)
                     if len(writes) == 1:
                         return
+                    response = refusal or response
                 client.sendall(response)
 
     def accept() -> None:
@@ -170,6 +185,24 @@ def test_lost_write_without_repetition_says_that_its_outcome_is_unknown(
     assert caught.value.key
     again = shop.query("CREATE (:Customer {id_: 'a'})", key=caught.value.key)
     assert again.replayed
+
+
+def test_outcome_stays_unknown_if_the_repetitions_are_refused(node: Node, shop: Graph) -> None:
+    token = (node.data / "token").read_text()
+    problem = json.dumps({"status": 503, "code": "not_ready", "detail": "There is no leader"})
+    refusal = (
+        "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n"
+        f"Content-Length: {len(problem)}\r\n\r\n{problem}"
+    )
+    with (
+        _proxy(node, refusal.encode()) as (url, writes),
+        hedgerow.connect(url, token=token, retry_seconds=1) as db,
+        pytest.raises(hedgerow.UnavailableError) as caught,
+    ):
+        db.graph(shop.name).query("CREATE (:Customer {id_: 'a'})")
+
+    assert len(writes) > 1
+    assert caught.value.code == "outcome_unknown"
 
 
 def test_load_continues_after_the_node_was_killed(node: Node, shop: Graph) -> None:

@@ -11,6 +11,7 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -100,6 +101,31 @@ class GroupMembersTest {
 
             assertThat(votes(cluster)).containsExactly(true, false, false);
             write(cluster, 2, 2);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void learnersGetNoVoteWhileAVoterIsDown() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.found(1);
+            write(cluster, 0, 1);
+            for (int node = 1; node <= 3; node++) {
+                cluster.join(node, 0);
+            }
+            cluster.close(2);
+            while (cluster.leader().members().all().get(2).silence().orElseThrow().toSeconds()
+                    < 2) {
+                cluster.environment.clock().sleep(Duration.ofMillis(20));
+            }
+
+            cluster.join(4, 0);
+
+            assertThat(votes(cluster)).containsExactly(true, true, true, false, false);
+            cluster.open(2);
+            while (votes(cluster).contains(false)) {
+                cluster.leader().members().promoteLearners();
+            }
         }
     }
 
