@@ -240,7 +240,9 @@ final class StoreCopies {
             }
             return part.array();
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "%s could not be read".formatted(file));
+            // INPUT_OUTPUT would make the other node blame its own disk
+            throw HedgerowException.causedBy(
+                    e, Failure.UNAVAILABLE, "The other node could not read %s".formatted(file));
         }
     }
 
@@ -271,7 +273,7 @@ final class StoreCopies {
             try {
                 var _ = request(Kind.END, "", 0);
             } catch (HedgerowException _) {
-                // the other node deletes a copy that nobody reads
+                // the other node deletes an unused copy
             }
         }
 

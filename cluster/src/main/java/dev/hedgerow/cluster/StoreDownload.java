@@ -5,12 +5,14 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.LogFolders;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.Backups;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +35,7 @@ record StoreDownload(
     /** A member that can give a copy. */
     record Source(String node, String address) {}
 
-    /** For each group, the newest log entry of a store that a copy replaces. */
+    /** For each group, the newest entry that only the replaced store has, and not the log. */
     record Replaced(List<Long> logIndexes) {
         Replaced {
             logIndexes = List.copyOf(logIndexes);
@@ -49,6 +51,12 @@ record StoreDownload(
     void fromAnyMember() {
         var sources = new LinkedHashSet<Source>();
         new ClusterFolder(data).source().ifPresent(sources::add);
+        logs().members()
+                .forEach((node, address) -> {
+                    if (!node.equals(settings.self())) {
+                        sources.add(new Source(node.value(), address));
+                    }
+                });
         settings.members().forEach((node, address) -> sources.add(new Source(node, address)));
         for (Source source : sources) {
             if (from(source)) {
@@ -75,7 +83,7 @@ record StoreDownload(
             DurableFiles.delete(image);
             var folder = new ClusterFolder(data);
             if (folder.isCopied()) {
-                folder.write(new Replaced(Backups.logIndexesOfStore(data.resolve("store"))));
+                folder.write(replaced());
             }
             if (!fetch(groups, new InstanceId(source.node()), image)) {
                 return false;
@@ -91,6 +99,19 @@ record StoreDownload(
         }
     }
 
+    private LogFolders logs() {
+        return new LogFolders(group.apply(settings.addresses()));
+    }
+
+    private Replaced replaced() {
+        var indexes = new ArrayList<>(Backups.logIndexesOfStore(data.resolve("store")));
+        for (int number = 0; number < indexes.size(); number++) {
+            long dropped = logs().firstIndex(number).orElse(Long.MAX_VALUE) - 1;
+            indexes.set(number, Math.min(indexes.get(number), dropped));
+        }
+        return new Replaced(indexes);
+    }
+
     /**
      * This node's logs have dropped entries that its store had. With an older copy, they would be
      * missing in both.
@@ -103,7 +124,7 @@ record StoreDownload(
             if (copied.get(number) < own.get(number)) {
                 throw HedgerowException.of(
                         Failure.NOT_READY,
-                        "%s has applied entry %d of group %d, and this node entry %d"
+                        "%s has applied entry %d of group %d, and this node needs entry %d"
                                 .formatted(member, copied.get(number), number, own.get(number)));
             }
         }

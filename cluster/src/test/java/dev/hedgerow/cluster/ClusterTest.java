@@ -333,6 +333,7 @@ class ClusterTest {
         Member stopped = start(second, options, 0);
         write(stopped.store(), 1);
         stopped.store().close();
+        long applied = Backups.logIndexesOfStore(second.resolve("store")).getFirst();
         writeMoreThanTheLogKeeps(founder.store());
         write(founder.store(), 2);
         Member again = start(second, options, 0);
@@ -342,7 +343,22 @@ class ClusterTest {
         assertThat(has(again.store(), 3)).as("an entry after the copy").isTrue();
         assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
         assertThat(new ClusterFolder(second).replaced().orElseThrow().logIndexes().getFirst())
-                .isPositive();
+                .as("a copy need not have the entries that the log still has")
+                .isBetween(1L, applied - 1);
+    }
+
+    @Test
+    void founderWithAnInterruptedCopyAsksTheMembersThatJoinedLater() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        Member second = join(founder, "second");
+        Member _ = join(founder, "third");
+        founder.store().close();
+        write(second.store(), 1);
+        new ClusterFolder(first).setCopied(false);
+
+        assertThat(has(start(first).store(), 1)).isTrue();
     }
 
     @Test

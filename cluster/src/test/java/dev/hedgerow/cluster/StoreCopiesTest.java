@@ -106,7 +106,7 @@ final class StoreCopiesTest {
     }
 
     @Test
-    void copyThatNobodyReadsIsDeleted() {
+    void unusedCopyIsDeleted() {
         backupSucceeds.complete(true);
         var _ = request(Kind.BEGIN);
         until(() -> request(Kind.CONTENT).length > 0);
@@ -126,6 +126,19 @@ final class StoreCopiesTest {
         assertThatThrownBy(() ->
                         StoreCopies.fetch(transport, OTHER, folder.resolve("copy"), SYSTEM.clock()))
                 .hasMessageContaining("no room")
+                .isInstanceOfSatisfying(
+                        HedgerowException.class,
+                        e -> assertThat(e.failure()).isEqualTo(Failure.UNAVAILABLE));
+    }
+
+    @Test
+    void unreadableFileOfTheSourceLetsTheOtherNodeAskElsewhere() {
+        backupSucceeds.complete(true);
+        var _ = request(Kind.BEGIN);
+        until(() -> request(Kind.CONTENT).length > 0);
+        byte[] read = Json.write(new StoreCopies.Request(Kind.READ, "lost.sst", 0));
+
+        assertThatThrownBy(() -> transport.request(OTHER, StoreCopies.SERVICE, read, Duration.ZERO))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.UNAVAILABLE));

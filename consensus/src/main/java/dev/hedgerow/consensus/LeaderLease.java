@@ -93,7 +93,7 @@ public final class LeaderLease {
     public void startLeading(long term, long released) {
         var lease = new TermLease(term, released == term - 1 ? Duration.ZERO : remainingWait(term));
         replace(lease);
-        threads.start("lease", lease::run);
+        threads.startDedicated("lease", lease::run);
     }
 
     private Duration remainingWait(long term) {
@@ -229,7 +229,7 @@ public final class LeaderLease {
                 group.voters().forEach(peers::addAll);
                 peers.remove(group.self());
                 for (InstanceId peer : peers) {
-                    threads.start("lease-ping", () -> ping(peer, sent));
+                    threads.startPooled("lease-ping", () -> ping(peer, sent));
                 }
                 clock.sleep(INTERVAL);
             }

@@ -10,4 +10,15 @@ public interface Threads {
      * carrier thread.
      */
     Thread startDedicated(String name, Runnable body);
+
+    /**
+     * Runs the body at once on a platform thread that later calls with this name use again. This is
+     * for frequent, short requests on a socket: a virtual thread wakes several other threads for
+     * each wait, and waits itself while queries occupy all carriers.
+     *
+     * @param name one of few constants
+     */
+    default void startPooled(String name, Runnable body) {
+        start(name, body);
+    }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.consensus.LogPosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,8 +19,12 @@ final class LogRetention {
     /** The log keeps this many times more while a node copies the store. */
     static final int HOLD_FACTOR = 16;
 
+    /** With less free space a hold has no effect. All members would fill their disks at once. */
+    static final long HOLD_ROOM_MIN = 512L << 20;
+
     private final long bytesMax;
     private final BooleanSupplier isHeld;
+    private final LongSupplier room;
     private final Deque<Part> parts = new ArrayDeque<>();
 
     /** The size of all parts, and of the entries after them. */
@@ -32,10 +37,12 @@ final class LogRetention {
     /**
      * @param bytesMax the approximate size of what is kept
      * @param isHeld whether a node copies the store, and will need the entries after its copy
+     * @param room the free space for the log, in bytes
      */
-    LogRetention(long bytesMax, BooleanSupplier isHeld) {
+    LogRetention(long bytesMax, BooleanSupplier isHeld, LongSupplier room) {
         this.bytesMax = bytesMax;
         this.isHeld = isHeld;
+        this.room = room;
     }
 
     long bytesMax() {
@@ -59,7 +66,8 @@ final class LogRetention {
      */
     LogPosition drop(Supplier<LogPosition> durable) {
         LogPosition dropped = LogPosition.START;
-        long limit = (isHeld.getAsBoolean() ? HOLD_FACTOR * bytesMax : bytesMax) + PART_BYTES;
+        boolean keepsMore = isHeld.getAsBoolean() && room.getAsLong() >= HOLD_ROOM_MIN;
+        long limit = (keepsMore ? HOLD_FACTOR * bytesMax : bytesMax) + PART_BYTES;
         if (total < limit) {
             return dropped;
         }

@@ -1,10 +1,14 @@
 package dev.hedgerow.raft;
 
+import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -57,6 +61,21 @@ final class LogSegments {
                 return;
             }
             Files.delete(oldest);
+        }
+    }
+
+    /** The index of the oldest entry; empty if the folder has no segment or does not exist. */
+    static OptionalLong firstIndexIn(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return OptionalLong.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(LogSegmentPath::matchLogSegment)
+                    .filter(Objects::nonNull)
+                    .mapToLong(LogSegments::firstIndex)
+                    .min();
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "%s could not be read".formatted(folder));
         }
     }
 

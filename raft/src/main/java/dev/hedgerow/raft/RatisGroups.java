@@ -8,12 +8,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
@@ -30,6 +28,7 @@ public final class RatisGroups implements RaftGroups {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftGroupOptions options;
+    private final LogFolders folders;
     private final Environment environment;
     private final LogListener listener;
     private final List<RatisLog> logs = new CopyOnWriteArrayList<>();
@@ -40,10 +39,11 @@ public final class RatisGroups implements RaftGroups {
      */
     public RatisGroups(RaftGroupOptions options, Environment environment, LogListener listener) {
         this.options = options;
+        folders = new LogFolders(options);
         this.environment = environment;
         this.listener = listener;
         logs.add(new RatisLog(options, environment, listener));
-        transport().serve(CONFIGURATION, (_, request) -> configurationFile(request[0]).read());
+        transport().serve(CONFIGURATION, (_, request) -> folders.configuration(request[0]).read());
         transport()
                 .serve(
                         HOLD,
@@ -109,8 +109,8 @@ public final class RatisGroups implements RaftGroups {
         var log =
                 new RatisLog(
                         new RaftGroupOptions(
-                                folder(group),
-                                id(group),
+                                folders.folder(group),
+                                folders.id(group),
                                 self,
                                 addresses,
                                 isFounder,
@@ -124,29 +124,13 @@ public final class RatisGroups implements RaftGroups {
         return log;
     }
 
-    private UUID id(int group) {
-        return new UUID(
-                options.group().getMostSignificantBits(),
-                options.group().getLeastSignificantBits() + group);
-    }
-
-    private Path folder(int group) {
-        return group == SYSTEM
-                ? options.folder()
-                : options.folder().resolveSibling(options.folder().getFileName() + "-" + group);
-    }
-
-    private ConfigurationFile configurationFile(int group) {
-        return new ConfigurationFile(folder(group).resolve(id(group).toString()));
-    }
-
     /**
      * Gets the members of all groups from the node whose store this one has just copied. No log is
      * started.
      */
     public void copyConfigurations(InstanceId source) {
         for (byte group = 0; group < GROUPS_MAX; group++) {
-            configurationFile(group)
+            folders.configuration(group)
                     .install(
                             transport().request(source, CONFIGURATION, new byte[] {group}, TIMEOUT),
                             options.self());
@@ -169,7 +153,7 @@ public final class RatisGroups implements RaftGroups {
         try {
             var _ = transport().request(voter, HOLD, request, TIMEOUT);
         } catch (HedgerowException _) {
-            // a member that is down drops nothing, and the request is repeated during the copy
+            // the request is repeated during the copy
         }
     }
 

@@ -215,7 +215,10 @@ public final class RatisLog implements ReplicatedLog {
         var machine =
                 new RatisStateMachine(
                         stateMachine,
-                        new LogRetention(options.keptBytes(), this::isHeld),
+                        new LogRetention(
+                                options.keptBytes(),
+                                this::isHeld,
+                                options.folder().toFile()::getUsableSpace),
                         listener);
         var rpc =
                 new PeerRpcType.Context(

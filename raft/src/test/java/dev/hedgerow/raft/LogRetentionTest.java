@@ -22,7 +22,7 @@ final class LogRetentionTest {
     @Test
     void heldLogKeepsMoreUpToALimit() {
         var isHeld = new AtomicBoolean(true);
-        var retention = new LogRetention(PART, isHeld::get);
+        var retention = new LogRetention(PART, isHeld::get, () -> Long.MAX_VALUE);
         var newest = new LogPosition(1, LogRetention.HOLD_FACTOR + 2);
         for (int index = 1; index <= newest.index(); index++) {
             retention.applied(new LogPosition(1, index), PART);
@@ -31,6 +31,16 @@ final class LogRetentionTest {
         assertThat(retention.drop(() -> newest).index()).isEqualTo(2);
         isHeld.set(false);
         assertThat(retention.drop(() -> newest).index()).isEqualTo(newest.index() - 1);
+    }
+
+    @Test
+    void holdDoesNotFillTheDisk() {
+        var retention = new LogRetention(PART, () -> true, () -> LogRetention.HOLD_ROOM_MIN - 1);
+        for (int index = 1; index <= 4; index++) {
+            retention.applied(new LogPosition(1, index), PART);
+        }
+
+        assertThat(retention.drop(() -> new LogPosition(1, 4)).index()).isEqualTo(3);
     }
 
     @Test
@@ -61,6 +71,11 @@ final class LogRetentionTest {
             }
 
             assertThat(logBytes(cluster)).isLessThan(3 * PART);
+            assertThat(
+                            LogSegments.firstIndexIn(
+                                            cluster.log(0).resolve(cluster.group() + "/current"))
+                                    .orElseThrow())
+                    .isPositive();
             try (var now = cluster.ready(cluster.store(0))) {
                 assertThat(now.get(ROWS.key(0, 0))).isPresent();
             }

@@ -42,6 +42,7 @@ final class Faults {
     private final StoppedLeader stoppedLeader;
     private final RandomGenerator random;
     private final Clock clock;
+    private boolean movesCanFail;
 
     /**
      * @param network null if the nodes use the loopback address
@@ -62,6 +63,11 @@ final class Faults {
         this.stoppedLeader = new StoppedLeader(environment, registers);
         this.random = random;
         this.clock = environment.clock();
+    }
+
+    /** Reports a move that times out and goes on, for a machine that has other work as well. */
+    void allowFailedMoves() {
+        movesCanFail = true;
     }
 
     /** Causes a fault, and returns when it has ended. Says what happened. */
@@ -232,7 +238,9 @@ final class Faults {
         try {
             moveAll(members);
         } catch (ClientException e) {
-            // a move needs a moment without other transactions, which an overloaded cluster lacks
+            if (!movesCanFail) {
+                throw e;
+            }
             refusal = ", not all ranges: " + e.getMessage();
         }
         return "%s, log entries of the groups: %s"

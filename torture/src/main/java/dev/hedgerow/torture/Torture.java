@@ -118,6 +118,9 @@ public final class Torture {
             var random = new SplittableRandom(seed);
             var causes =
                     new Faults(cluster, network, disk, endpoints, registers, random, environment);
+            if (time.compareTo(LONG_RUN) < 0) {
+                causes.allowFailedMoves();
+            }
             return run(time, registers, endpoints, new Deck(possible, seed), causes);
         }
     }

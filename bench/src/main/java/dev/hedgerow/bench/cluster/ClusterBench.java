@@ -38,8 +38,13 @@ public final class ClusterBench implements Benchmark {
     /** A request is many times slower until three processes have compiled what it needs. */
     private static final Duration WARMING = Duration.ofSeconds(150);
 
+    private static final Duration WARMING_MAX = Duration.ofMinutes(6);
+
+    /** The compilers of warm nodes together use less of a core. */
+    private static final double COMPILER_SHARE_MAX = 0.04;
+
     private static final Duration MEASURED = Duration.ofSeconds(8);
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 9;
     private static final int CONNECTIONS = 32;
     private static final List<Integer> WRITERS = List.of(1, 8, 64);
 
@@ -72,7 +77,7 @@ public final class ClusterBench implements Benchmark {
             cluster.start();
             idle("in the first minute of the processes", cluster, report);
             PutLoad load = putLoad(cluster.nodes());
-            puts(load, WARMING, cluster.nodes(), report);
+            puts(load, cluster.nodes(), report);
             idle("after these writes", cluster, report);
             commits(List.of(node), cluster.nodes(), report);
             withThreeGroups(cluster, load, report);
@@ -85,7 +90,7 @@ public final class ClusterBench implements Benchmark {
         var _ = members.move(Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
         var _ = members.move(Cluster.Move.ofGraph(GRAPH, 2));
         report.line("with the table in group 1 and the graph in group 2:");
-        puts(load, IDLE, cluster.nodes(), report);
+        puts(load, cluster.nodes(), report);
         HttpLoad _ = commits(cluster.nodes(), CONNECTIONS, IDLE);
         for (int writers : WRITERS) {
             report.line(
@@ -147,11 +152,10 @@ public final class ClusterBench implements Benchmark {
         return new PutLoad(urls, key);
     }
 
-    private static void puts(
-            PutLoad load, Duration warming, List<PackagedNode> nodes, Report report)
+    private static void puts(PutLoad load, List<PackagedNode> nodes, Report report)
             throws InterruptedException {
         report.doing("PutItem at all nodes");
-        double _ = load.run(CONNECTIONS, warming);
+        int warming = warmUp(load, nodes, report);
         var rates = new double[ROUNDS];
         var micros = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
@@ -163,8 +167,31 @@ public final class ClusterBench implements Benchmark {
         Arrays.sort(rates);
         Arrays.sort(micros);
         report.line(
-                "PutItem, %d clients at %d nodes: %.0f/s, %.0f µs of processors of all nodes",
-                CONNECTIONS, nodes.size(), rates[ROUNDS / 2], micros[ROUNDS / 2]);
+                "PutItem, %d clients at %d nodes: %.0f/s, %.0f µs of processors of all nodes (%.0f to %.0f), after %d s of load",
+                CONNECTIONS,
+                nodes.size(),
+                rates[ROUNDS / 2],
+                micros[ROUNDS / 2],
+                micros[0],
+                micros[ROUNDS - 1],
+                warming);
+    }
+
+    /** Sends requests until the nodes have compiled what these need. Returns the seconds. */
+    private static int warmUp(PutLoad load, List<PackagedNode> nodes, Report report)
+            throws InterruptedException {
+        int seconds = 0;
+        for (int calm = 0; calm < 2 && seconds < WARMING_MAX.toSeconds(); ) {
+            var before = CompilerTime.of(nodes);
+            double rate = load.run(CONNECTIONS, MEASURED);
+            double share = (double) CompilerTime.of(nodes).nanosSince(before) / MEASURED.toNanos();
+            seconds += (int) MEASURED.toSeconds();
+            report.doing(
+                    "PutItem: %.0f/s, compilers use %.0f %% of a core"
+                            .formatted(rate, 100 * share));
+            calm = share < COMPILER_SHARE_MAX ? calm + 1 : 0;
+        }
+        return seconds;
     }
 
     private void commits(List<PackagedNode> alone, List<PackagedNode> together, Report report)

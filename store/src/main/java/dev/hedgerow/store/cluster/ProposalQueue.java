@@ -78,7 +78,7 @@ final class ProposalQueue {
         if (!isScheduled && !queue.isEmpty() && inFlight < IN_FLIGHT_MAX) {
             isScheduled = true;
             inFlight++;
-            environment.threads().start("store-proposals", this::send);
+            environment.threads().startPooled("store-proposals", this::send);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.hedgerow.store.range.Participants;
 import dev.hedgerow.store.replica.ReplicaState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,13 @@ final class LockQueue {
     private static final Duration WAIT_MAX = Duration.ofMillis(400);
 
     private static final int WAITERS_MAX = 1_024;
+
+    /**
+     * A change of a global row needs a group without intents. Earlier waiters for a contended key
+     * would place one after the other until its wait is over.
+     */
+    private static final Comparator<Request> GLOBAL_FIRST =
+            Comparator.comparing(request -> !request.proposal.writes.areGlobal());
 
     private final int group;
     private final Clock clock;
@@ -49,6 +57,7 @@ final class LockQueue {
         }
         var requests = new ArrayList<>(waiters);
         waiters.clear();
+        requests.sort(GLOBAL_FIRST);
         Deadline end = clock.deadline(WAIT_MAX);
         arrived.forEach(proposal -> requests.add(new Request(proposal, end)));
         var held = new KeyLocks();

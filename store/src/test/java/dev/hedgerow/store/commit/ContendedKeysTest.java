@@ -2,19 +2,15 @@ package dev.hedgerow.store.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.log.TransactionId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 final class ContendedKeysTest {
@@ -25,30 +21,6 @@ final class ContendedKeysTest {
     private final ContendedKeys keys = new ContendedKeys(clock);
 
     /** Advances only in waits. */
-    private static final class StoppedClock implements Clock {
-        private long nanos;
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant instant() {
-            return Instant.EPOCH.plusNanos(nanos);
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            nanos += duration.toNanos();
-        }
-
-        @Override
-        public boolean await(Lock lock, Condition condition, Duration max) {
-            sleep(max);
-            return false;
-        }
-    }
 
     /** Writes both keys, after it has read these. */
     private static Proposal write(int node, Key... reads) {

@@ -1,0 +1,48 @@
+package dev.hedgerow.bench.cluster;
+
+import dev.hedgerow.packagednode.PackagedNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The processor time of the JIT compilers of some nodes, from Linux's {@code /proc}.
+ *
+ * @param nanos by the folder of each thread
+ */
+record CompilerTime(Map<Path, Long> nanos) {
+    static CompilerTime of(List<PackagedNode> nodes) {
+        var nanos = new HashMap<Path, Long>();
+        for (PackagedNode node : nodes) {
+            try (var threads =
+                    Files.newDirectoryStream(Path.of("/proc/%d/task".formatted(node.pid())))) {
+                threads.forEach(thread -> add(thread, nanos));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return new CompilerTime(nanos);
+    }
+
+    private static void add(Path thread, Map<Path, Long> nanos) {
+        try {
+            if (Files.readString(thread.resolve("comm")).contains("Compiler")) {
+                String times = Files.readString(thread.resolve("schedstat"));
+                nanos.put(thread, Long.parseLong(times.split(" ", 2)[0]));
+            }
+        } catch (IOException _) {
+            // the thread has ended
+        }
+    }
+
+    long nanosSince(CompilerTime earlier) {
+        return nanos.entrySet().stream()
+                .mapToLong(thread ->
+                        thread.getValue() - earlier.nanos.getOrDefault(thread.getKey(), 0L))
+                .sum();
+    }
+}

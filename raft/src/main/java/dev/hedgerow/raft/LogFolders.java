@@ -1,0 +1,65 @@
+package dev.hedgerow.raft;
+
+import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.apache.ratis.protocol.RaftPeer;
+
+/**
+ * The files of all logs of a node. The public methods read them while no log is started.
+ *
+ * @param options of the system group
+ */
+public record LogFolders(RaftGroupOptions options) {
+    /** The index of the oldest entry in the log of a group; empty without a log. */
+    public OptionalLong firstIndex(int group) {
+        return LogSegments.firstIndexIn(storage(group).resolve("current"));
+    }
+
+    /**
+     * The newest members of the cluster that this node has stored, with their addresses.
+     *
+     * @throws HedgerowException INPUT_OUTPUT
+     */
+    public Map<InstanceId, String> members() {
+        var members = new LinkedHashMap<InstanceId, String>();
+        try {
+            for (RaftPeer peer : configuration(RaftGroups.SYSTEM).members()) {
+                members.put(new InstanceId(peer.getId().toString()), peer.getAddress());
+            }
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "The members in %s could not be read".formatted(options.folder()));
+        }
+        return members;
+    }
+
+    UUID id(int group) {
+        return new UUID(
+                options.group().getMostSignificantBits(),
+                options.group().getLeastSignificantBits() + group);
+    }
+
+    Path folder(int group) {
+        return group == RaftGroups.SYSTEM
+                ? options.folder()
+                : options.folder().resolveSibling(options.folder().getFileName() + "-" + group);
+    }
+
+    ConfigurationFile configuration(int group) {
+        return new ConfigurationFile(storage(group));
+    }
+
+    private Path storage(int group) {
+        return folder(group).resolve(id(group).toString());
+    }
+}
