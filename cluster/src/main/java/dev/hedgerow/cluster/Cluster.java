@@ -321,6 +321,11 @@ public final class Cluster {
         return opened(checks).lag();
     }
 
+    /** What the logs of this node and its connections to other members have done. */
+    public ClusterActivity activity() {
+        return ClusterActivity.of(requests().groups());
+    }
+
     /** The members, as the leader knows them. */
     public List<ClusterMember> members() {
         return requests().ask(RaftGroups.SYSTEM, Kind.LIST, "", "");

@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -297,11 +298,51 @@ class ClusterTest {
         Path restored = folder.resolve("restored");
         Backups.restore(folder.resolve("backup"), restored.resolve("store"));
         found(restored);
-        Store store = start(restored).store();
+        Member first = start(restored);
+        Store store = first.store();
         assertThat(LongStream.of(1, 101, 2, 102).filter(row -> has(store, row)))
                 .containsExactly(1L, 101L);
         assertThat(store.lastCommitted()).isGreaterThan(backup.stamp());
         assertThat(store.ranges()).hasSize(1);
+        assertThat(has(join(first, "joins the restored one").store(), 101)).isTrue();
+    }
+
+    @Test
+    @Timeout(180)
+    void fiveMembersGoOnWithoutTheirLeaderAndAnotherOne() throws IOException {
+        Member founder = foundWithTwoGroups();
+        var others = new ArrayList<Member>();
+        for (int i = 0; i < 4; i++) {
+            others.add(join(founder, "member" + i));
+        }
+        write(founder.store(), 1, 101);
+        assertThat(founder.cluster().groups())
+                .hasSize(2)
+                .allSatisfy(group -> assertThat(group.replicas()).hasSize(5));
+        assertThat(founder.cluster().status().voters()).isEqualTo(5);
+
+        others.removeFirst().store().close();
+        founder.store().close();
+        write(others.getFirst().store(), 2, 102);
+
+        for (Member member : others) {
+            assertThat(LongStream.of(1, 101, 2, 102)).allMatch(row -> has(member.store(), row));
+        }
+    }
+
+    @Test
+    void storeThatIsOlderThanTheReplacedOneContinuesWithTheOwnLog() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        write(founder.store(), 1);
+        var _ = founder.store().backup(folder.resolve("older"));
+        write(founder.store(), 2);
+        founder.store().close();
+        DurableFiles.delete(first.resolve("store"));
+        var _ = Backups.restoreReplica(folder.resolve("older"), first.resolve("store"));
+
+        assertThat(has(start(first).store(), 2)).isTrue();
     }
 
     @Test

@@ -4,8 +4,10 @@ import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -41,6 +43,12 @@ public record LogFolders(RaftGroupOptions options) {
                     "The members in %s could not be read".formatted(options.folder()));
         }
         return members;
+    }
+
+    /** The size of the files of a group. Files that are deleted meanwhile count as empty. */
+    long bytes(int group) {
+        File[] files = storage(group).resolve("current").toFile().listFiles();
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 
     UUID id(int group) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The Raft groups of a node. Each has a server of Ratis and a folder, and all share the
@@ -43,7 +44,7 @@ public final class RatisGroups implements RaftGroups {
         this.environment = environment;
         this.listener = listener;
         logs.add(new RatisLog(options, environment, listener));
-        transport().serve(CONFIGURATION, (_, request) -> folders.configuration(request[0]).read());
+        transport().serve(CONFIGURATION, (_, request) -> configurationForCopy(request[0]));
         transport()
                 .serve(
                         HOLD,
@@ -51,6 +52,16 @@ public final class RatisGroups implements RaftGroups {
                             system().hold(Duration.ofMillis(ByteBuffer.wrap(request).getLong()));
                             return new byte[0];
                         });
+    }
+
+    private byte[] configurationForCopy(int group) {
+        try {
+            return folders.configuration(group).read();
+        } catch (HedgerowException e) {
+            // INPUT_OUTPUT would make the other node blame its own disk
+            throw HedgerowException.causedBy(
+                    e, Failure.UNAVAILABLE, "On the other node, " + e.getMessage());
+        }
     }
 
     @Override
@@ -66,6 +77,31 @@ public final class RatisGroups implements RaftGroups {
     /** The number of groups whose logs are started. */
     public int count() {
         return (int) logs.stream().takeWhile(RatisLog::isStarted).count();
+    }
+
+    /** What this process has appended as the leader of any group. */
+    public AppendTotals appends() {
+        return logs.stream().map(RatisLog::appends).reduce(AppendTotals.NONE, AppendTotals::plus);
+    }
+
+    /** The size of the files of all logs. */
+    public long logBytes() {
+        return IntStream.range(0, count()).mapToLong(folders::bytes).sum();
+    }
+
+    /** Whether a {@linkplain #holdLogs hold} is in force on this node. */
+    public boolean isHeld() {
+        return system().isHeld();
+    }
+
+    /** The number of connections to and from other nodes. */
+    public int openConnections() {
+        return system().connections().openConnections();
+    }
+
+    /** The number of requests of this process that have ended without an answer. */
+    public long unansweredRequests() {
+        return system().connections().unansweredRequests();
     }
 
     /** The started log of a group; NOT_READY if this node has none. */

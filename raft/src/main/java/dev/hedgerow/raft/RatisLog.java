@@ -58,6 +58,7 @@ public final class RatisLog implements ReplicatedLog {
     private final Map<InstanceId, String> addresses;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
+    private final AtomicReference<AppendTotals> appends = new AtomicReference<>(AppendTotals.NONE);
     private final LogListener listener;
     private final GroupMembers members;
     private volatile @Nullable RaftServer server;
@@ -207,6 +208,14 @@ public final class RatisLog implements ReplicatedLog {
         return !hold.get().passed(environment.clock());
     }
 
+    AppendTotals appends() {
+        return appends.get();
+    }
+
+    TlsTransport connections() {
+        return transport;
+    }
+
     boolean isStarted() {
         return isStarted;
     }
@@ -242,6 +251,7 @@ public final class RatisLog implements ReplicatedLog {
                             .setGroup(RaftGroup.valueOf(groupId, firstMembers()))
                             .setOption(first ? StartupOption.FORMAT : StartupOption.RECOVER)
                             .build();
+            RatisSettings.check(built.getProperties());
             machine.termFrom(() -> division(built).getInfo().getCurrentTerm());
             this.machine = machine;
             server = built;
@@ -286,7 +296,10 @@ public final class RatisLog implements ReplicatedLog {
     @Override
     public Outcome append(long term, byte[] entry) {
         for (byte[] part : EntryParts.of(term, entry)) {
+            long begun = environment.clock().nanos();
             Outcome outcome = append(part);
+            var one = new AppendTotals(1, environment.clock().nanos() - begun, part.length);
+            appends.accumulateAndGet(one, AppendTotals::plus);
             if (outcome != Outcome.APPLIED) {
                 // with some of its parts an entry has no effect, and the others are never appended
                 return outcome;

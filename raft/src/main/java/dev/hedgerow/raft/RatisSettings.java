@@ -1,5 +1,7 @@
 package dev.hedgerow.raft;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.raft.rpc.PeerRpcType;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +74,43 @@ final class RatisSettings {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, STEP_DOWN_WAIT);
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, ANSWERS_KEPT);
         return properties;
+    }
+
+    /**
+     * Reads the settings as a server does. Ratis ignores keys that it does not know, and accepts
+     * combinations that lose acknowledged entries or end each leadership.
+     *
+     * @throws HedgerowException INTERNAL
+     */
+    static void check(RaftProperties used) {
+        long appendMax = RaftServerConfigKeys.Log.Appender.bufferByteLimit(used).getSize();
+        require(
+                !RaftServerConfigKeys.Log.unsafeFlushEnabled(used)
+                        && !RaftServerConfigKeys.Log.asyncFlushEnabled(used),
+                "wait for the sync of each entry");
+        require(
+                !RaftServerConfigKeys.Log.logMetadataEnabled(used),
+                "write no entries with the commit index");
+        require(
+                !RaftServerConfigKeys.Log.Appender.installSnapshotEnabled(used),
+                "leave copies of the store to Hedgerow");
+        require(
+                RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(used)
+                        && RaftServerConfigKeys.Log.purgeGap(used) == 1,
+                "drop entries also while a member is down");
+        require(
+                ENTRY_BYTES_MAX < appendMax
+                        && appendMax < RaftServerConfigKeys.Log.writeBufferSize(used).getSize(),
+                "have buffers for the largest entry");
+    }
+
+    private static void require(boolean holds, String duty) {
+        if (!holds) {
+            throw HedgerowException.of(
+                    Failure.INTERNAL,
+                    "Apache Ratis must %s, and its settings say otherwise: use the libraries of the distribution"
+                            .formatted(duty));
+        }
     }
 
     private static void log(RaftProperties properties) {

@@ -254,12 +254,16 @@ final class Faults {
         int first = random.nextInt(SEGMENTS);
         for (int i = 0; i < SEGMENTS; i++) {
             Optional<String> segment = Optional.of((first + i) % SEGMENTS + "/" + SEGMENTS);
-            for (String table : List.of(ListWorkload.TABLE, TableRegisters.TABLE)) {
+            for (String table :
+                    List.of(
+                            ListWorkload.TABLE,
+                            TableRegisters.TABLE,
+                            TableAccounts.TABLE,
+                            TableSets.TABLE)) {
                 var _ = members.move(Cluster.Move.ofTable(table, segment, i % GROUPS));
             }
         }
-        for (String graph :
-                List.of(TransferWorkload.GRAPH, GraphRegisters.GRAPH, SetWorkload.GRAPH)) {
+        for (String graph : List.of(GraphAccounts.GRAPH, GraphRegisters.GRAPH, GraphSets.GRAPH)) {
             var _ = members.move(Cluster.Move.ofGraph(graph, random.nextInt(GROUPS)));
         }
     }

@@ -16,10 +16,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.ItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.TransactGetItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /**
@@ -57,8 +56,8 @@ final class ListWorkload implements Workload {
         TableItems.createTable(node.tables(), TABLE, environment);
     }
 
-    private static Map<String, AttributeValue> key(long group, int list) {
-        return TableItems.key(group + "/" + list);
+    private static String id(long group, int list) {
+        return group + "/" + list;
     }
 
     @Override
@@ -84,7 +83,7 @@ final class ListWorkload implements Workload {
                     TransactWriteItem.builder()
                             .update(update ->
                                     update.tableName(TABLE)
-                                            .key(key(group, list))
+                                            .key(TableItems.key(id(group, list)))
                                             .updateExpression(
                                                     "SET entries = list_append(if_not_exists(entries, :none), :new)")
                                             .expressionAttributeValues(
@@ -99,7 +98,7 @@ final class ListWorkload implements Workload {
                             .build());
         }
         try {
-            var _ = node.tables().transactWriteItems(write -> write.transactItems(items));
+            TableItems.transact(node, items);
             return Outcome.WRITTEN;
         } catch (SdkException e) {
             return Failures.outcome(e);
@@ -112,30 +111,19 @@ final class ListWorkload implements Workload {
     }
 
     private boolean read(Endpoint node, long group) {
-        var items = new ArrayList<TransactGetItem>();
-        for (int i = 0; i < LISTS; i++) {
-            int list = i;
-            items.add(
-                    TransactGetItem.builder()
-                            .get(get -> get.tableName(TABLE).key(key(group, list)))
-                            .build());
-        }
+        List<String> ids = IntStream.range(0, LISTS).mapToObj(list -> id(group, list)).toList();
         long begin = events.incrementAndGet();
-        List<ItemResponse> found;
+        List<Map<String, AttributeValue>> found;
         try {
-            found = node.tables().transactGetItems(get -> get.transactItems(items)).responses();
+            found = TableItems.readAll(node, TABLE, ids);
         } catch (SdkException e) {
             return false;
         }
         long end = events.incrementAndGet();
         var seen = new HashMap<Integer, List<Long>>();
         for (int list = 0; list < LISTS; list++) {
-            AttributeValue content = found.get(list).item().get(VALUES);
-            seen.put(
-                    list,
-                    content == null
-                            ? List.of()
-                            : content.l().stream().map(each -> Long.valueOf(each.n())).toList());
+            AttributeValue content = found.get(list).get(VALUES);
+            seen.put(list, content == null ? List.of() : TableItems.numbersOf(content));
         }
         operations.add(new Operation(group, ListTransaction.read(seen, begin, end)));
         return true;

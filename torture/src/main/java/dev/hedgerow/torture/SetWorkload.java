@@ -1,12 +1,11 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.client.ClientException;
-import dev.hedgerow.client.Query;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.simulation.RegisterOperation;
 import dev.hedgerow.simulation.SetChecker;
+import dev.hedgerow.torture.Registers.Outcome;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,62 +14,63 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Adds nodes to a set with Cypher, and reads the whole set. Each node also stores the size of the
- * set that its statement saw. Two nodes with the same size are a write skew on a predicate (Adya's
- * G2).
+ * Adds members to a set, and reads the whole set. Each member also stores the size of the set that
+ * its transaction saw. Two members with the same size are a write skew on a predicate (Adya's G2).
  *
  * <p>After some values, the clients continue with the next set, so that sets stay small.
  */
 final class SetWorkload implements Workload {
-    static final String GRAPH = "sets";
     private static final int VALUES_IN_SET = 100;
-    private static final String ADD =
-            "OPTIONAL MATCH (m:Member {bag: $set}) WITH count(m) AS seen CREATE (:Member {id: $value, bag: $set, seen: seen})";
-    private static final String READ =
-            "MATCH (m:Member {bag: $set}) RETURN m.id, m.seen ORDER BY m.seen";
+
+    /** The sets behind one API. */
+    interface Sets {
+        void create(Endpoint node);
+
+        Outcome add(Endpoint node, long set, long value);
+
+        /** Empty if the node does not answer. */
+        Optional<List<Member>> read(Endpoint node, long set);
+    }
+
+    /** A value, and the size of the set before it was added. */
+    record Member(long value, long seen) {}
 
     private record Read(long set, SetChecker.Content content, List<Long> sizes) {}
 
+    private final String name;
+    private final Sets sets;
     private final Queue<SetChecker.Addition> additions = new ConcurrentLinkedQueue<>();
     private final Queue<Read> reads = new ConcurrentLinkedQueue<>();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong values = new AtomicLong();
 
+    SetWorkload(String name, Sets sets) {
+        this.name = name;
+        this.sets = sets;
+    }
+
     @Override
     public String name() {
-        return "sets and write skew, Cypher";
+        return name;
     }
 
     @Override
     public void prepare(Endpoint node) {
-        var _ =
-                node.rest()
-                        .graphs()
-                        .create(GRAPH, "node Member { id: I64 @key  bag: I64  seen: I64 }");
+        sets.create(node);
     }
 
     @Override
     public void write(Endpoint node, RandomGenerator random) {
         long value = values.incrementAndGet();
         long begin = events.incrementAndGet();
-        try {
-            var _ = query(node, ADD, Map.of("set", value / VALUES_IN_SET, "value", value));
-            additions.add(new SetChecker.Addition(value, begin, events.incrementAndGet()));
-        } catch (ClientException e) {
-            if (Failures.outcome(e) == Registers.Outcome.UNKNOWN) {
-                additions.add(new SetChecker.Addition(value, begin, RegisterOperation.NEVER));
-            }
+        Outcome outcome = sets.add(node, value / VALUES_IN_SET, value);
+        if (outcome != Outcome.REFUSED) {
+            long end =
+                    outcome == Outcome.UNKNOWN ? RegisterOperation.NEVER : events.incrementAndGet();
+            additions.add(new SetChecker.Addition(value, begin, end));
         }
-    }
-
-    private static List<List<Long>> query(
-            Endpoint node, String cypher, Map<String, @Nullable Object> parameters) {
-        return node.rest().graph(GRAPH).query(Query.of(cypher).with(parameters)).rows().stream()
-                .map(row -> row.stream().map(cell -> Long.valueOf(String.valueOf(cell))).toList())
-                .toList();
     }
 
     @Override
@@ -80,14 +80,14 @@ final class SetWorkload implements Workload {
 
     private boolean read(Endpoint node, long set) {
         long begin = events.incrementAndGet();
-        try {
-            List<List<Long>> rows = query(node, READ, Map.of("set", set));
-            Set<Long> members = rows.stream().map(List::getFirst).collect(Collectors.toSet());
-            var content = new SetChecker.Content(members, begin, events.incrementAndGet());
-            return reads.add(new Read(set, content, rows.stream().map(List::getLast).toList()));
-        } catch (ClientException _) {
+        List<Member> members = sets.read(node, set).orElse(null);
+        if (members == null) {
             return false;
         }
+        Set<Long> found = members.stream().map(Member::value).collect(Collectors.toSet());
+        var content = new SetChecker.Content(found, begin, events.incrementAndGet());
+        return reads.add(
+                new Read(set, content, members.stream().map(Member::seen).sorted().toList()));
     }
 
     @Override

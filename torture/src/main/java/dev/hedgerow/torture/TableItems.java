@@ -2,16 +2,21 @@ package dev.hedgerow.torture;
 
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
+import software.amazon.awssdk.services.dynamodb.model.ItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.dynamodb.model.TransactGetItem;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** Tables with a text as the key, and their items. */
 public final class TableItems {
@@ -54,5 +59,32 @@ public final class TableItems {
 
     static AttributeValue number(long value) {
         return AttributeValue.fromN(Long.toString(value));
+    }
+
+    static AttributeValue numbers(long... values) {
+        return AttributeValue.fromL(LongStream.of(values).mapToObj(TableItems::number).toList());
+    }
+
+    static List<Long> numbersOf(AttributeValue list) {
+        return list.l().stream().map(each -> Long.valueOf(each.n())).toList();
+    }
+
+    static void transact(Endpoint node, List<TransactWriteItem> items) {
+        var _ = node.tables().transactWriteItems(write -> write.transactItems(items));
+    }
+
+    /** Reads items in one transaction. A missing item is an empty map. */
+    static List<Map<String, AttributeValue>> readAll(
+            Endpoint node, String table, List<String> ids) {
+        List<TransactGetItem> items =
+                ids.stream()
+                        .map(id ->
+                                TransactGetItem.builder()
+                                        .get(get -> get.tableName(table).key(key(id)))
+                                        .build())
+                        .toList();
+        return node.tables().transactGetItems(get -> get.transactItems(items)).responses().stream()
+                .map(ItemResponse::item)
+                .toList();
     }
 }

@@ -140,14 +140,16 @@ public final class Torture {
             Faults causes) {
         var workloads = new ArrayList<Workload>(registers);
         workloads.add(new ListWorkload(environment));
-        workloads.add(new TransferWorkload());
-        workloads.add(new SetWorkload());
+        workloads.add(new TransferWorkload("transfers, Cypher", new GraphAccounts()));
+        workloads.add(new TransferWorkload("transfers, DynamoDB", new TableAccounts(environment)));
+        workloads.add(new SetWorkload("sets and write skew, Cypher", new GraphSets()));
+        workloads.add(new SetWorkload("sets and write skew, DynamoDB", new TableSets(environment)));
         var clients = new Clients(environment, endpoints);
         workloads.forEach(workload -> workload.prepare(endpoints.get(0)));
         registers.forEach(workload -> clients.start(workload, 16, 8));
         workloads
                 .subList(registers.size(), workloads.size())
-                .forEach(workload -> clients.start(workload, 6, 3));
+                .forEach(workload -> clients.start(workload, 4, 2));
         var counts = new EnumMap<Fault, Integer>(Fault.class);
         Deadline end = environment.clock().deadline(time);
         long start = environment.clock().nanos();

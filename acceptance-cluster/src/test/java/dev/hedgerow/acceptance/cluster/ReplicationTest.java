@@ -83,6 +83,7 @@ class ReplicationTest {
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(node(1), "cluster", "verify");
         assertThat(verified.out()).contains("All members have the same data");
+        assertCommandsListAndTransfer();
         assertClientLeavesAStoppedNode();
         int killed = cluster.leader(0);
         String removed = cluster.id(killed);
@@ -119,6 +120,17 @@ class ReplicationTest {
         int leader = cluster.leader(last);
         node(leader).kill();
         assertNodeWithoutAMajoritySaysSo(other + last - leader);
+    }
+
+    private void assertCommandsListAndTransfer() {
+        var command = new PackagedCommand(PackagedNode.distribution(), folder);
+        assertThat(command.run(node(2), "cluster", "nodes").out())
+                .contains(cluster.id(0), cluster.id(1), cluster.id(2));
+        PackagedCommand.Result transferred =
+                command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");
+        assertThat(transferred.code()).as(transferred.err()).isZero();
+        assertThat(command.run(node(2), "cluster", "ranges").out())
+                .containsPattern("(?m)^ *1 +" + cluster.id(1));
     }
 
     private void assertClientLeavesAStoppedNode() {

@@ -186,9 +186,7 @@ public final class ClusterBench implements Benchmark {
             double rate = load.run(CONNECTIONS, MEASURED);
             double share = (double) CompilerTime.of(nodes).nanosSince(before) / MEASURED.toNanos();
             seconds += (int) MEASURED.toSeconds();
-            report.doing(
-                    "PutItem: %.0f/s, compilers use %.0f %% of a core"
-                            .formatted(rate, 100 * share));
+            report.doing("PutItem: %.0f/s, compilers use %.0f %% of a core", rate, 100 * share);
             calm = share < COMPILER_SHARE_MAX ? calm + 1 : 0;
         }
         return seconds;

@@ -83,6 +83,10 @@ final class Connections implements AutoCloseable {
         open.removeIf(connection -> !connection.isOpen());
     }
 
+    int count() {
+        return open.size();
+    }
+
     boolean isClosed() {
         return isClosed;
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -34,6 +35,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     private final Connections connections;
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private final Map<Target, ConnectionPool> pools = new ConcurrentHashMap<>();
+    private final LongAdder unanswered = new LongAdder();
     private volatile @Nullable PeerServer server;
 
     private record Target(InstanceId node, String address) {}
@@ -141,11 +143,22 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
                     pool(node, address.get())
                             .request(service, PeerMessage.request(service, request), deadline));
         } catch (IOException e) {
+            unanswered.increment();
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
                     "%s at %s %s".formatted(node, address.get(), reason(e)));
         }
+    }
+
+    /** The number of requests of this node that have ended without an answer. */
+    public long unansweredRequests() {
+        return unanswered.sum();
+    }
+
+    /** The number of connections to and from other nodes. */
+    public int openConnections() {
+        return connections.count();
     }
 
     private static String reason(IOException failure) {

@@ -1,12 +1,19 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterActivity;
 import dev.hedgerow.cluster.ClusterStatus;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of this node's part in a cluster: elections, lease, log, sessions and members. */
+/**
+ * Metrics of this node's part in a cluster: elections, lease, log, sessions, connections and
+ * members.
+ */
 record ClusterMeters(Cluster cluster, MeterRegistry registry) {
     void register() {
         gauge("leads", "1 on the node that leads", status -> one(status.leadership().leads()));
@@ -43,6 +50,44 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
                 "silent",
                 "Members that have not answered the leader for 3 seconds; 0 on other nodes",
                 ClusterStatus::silent);
+        registerActivity();
+    }
+
+    private void registerActivity() {
+        FunctionTimer.builder(
+                        "hedgerow.cluster.log.appends",
+                        cluster,
+                        it -> it.activity().appends(),
+                        it -> it.activity().appendNanos(),
+                        TimeUnit.NANOSECONDS)
+                .description("Entries of this leader, and their time until they are applied")
+                .register(registry);
+        counter(
+                "log.appended.bytes",
+                "The size of the entries of this leader",
+                ClusterActivity::appendBytes);
+        counter(
+                "peer.unanswered",
+                "Requests to other nodes without an answer",
+                ClusterActivity::unanswered);
+        gauge(
+                "peer.connections",
+                "Connections to and from other nodes",
+                _ -> cluster.activity().connections());
+        gauge("log.bytes", "The size of the log files", _ -> cluster.activity().logBytes());
+        gauge(
+                "log.held",
+                "1 while the logs keep more entries for a node that copies the store",
+                _ -> one(cluster.activity().isHeld()));
+    }
+
+    private void counter(String name, String description, ToDoubleFunction<ClusterActivity> value) {
+        FunctionCounter.builder(
+                        "hedgerow.cluster." + name,
+                        cluster,
+                        it -> value.applyAsDouble(it.activity()))
+                .description(description)
+                .register(registry);
     }
 
     private static double one(boolean value) {

@@ -192,8 +192,16 @@ final class ClusterCachesTest {
             assertThat(metric(each, "intents")).isZero();
             assertThat(metric(each, "lease")).isEqualTo(metric(each, "leads"));
             assertThat(metric(each, "sessions")).isEqualTo(metric(each, "leads") * NODES);
+            assertThat(metric(each, "log_bytes")).isPositive();
+            assertThat(metric(each, "log_held")).isBetween(0.0, 1.0);
+            assertThat(metric(each, "peer_connections")).isGreaterThanOrEqualTo(NODES - 1);
+            assertThat(metric(each, "peer_unanswered_total")).isNotNegative();
             leaders += metric(each, "leads");
         }
+        // the founder has led while the others joined
+        assertThat(metric(server(0), "log_appends_seconds_count")).isPositive();
+        assertThat(metric(server(0), "log_appends_seconds_sum")).isPositive();
+        assertThat(metric(server(0), "log_appended_bytes_total")).isPositive();
         assertThat(leaders).isEqualTo(1);
     }
 

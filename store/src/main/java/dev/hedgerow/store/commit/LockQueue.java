@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Decides which proposals enter the next entry of a group. Those that meet an intent wait in the
- * order of their arrival, so blind writes still have no conflicts.
+ * order of their priority and arrival, so blind writes still have no conflicts.
  *
  * <p>A transaction prepares in descending order of the groups. So it waits only for transactions
  * that need lower groups, and there is no deadlock. The sequencer's thread owns this state.
@@ -26,18 +26,33 @@ final class LockQueue {
 
     private static final int WAITERS_MAX = 1_024;
 
-    /**
-     * A change of a global row needs a group without intents. Earlier waiters for a contended key
-     * would place one after the other until its wait is over.
-     */
-    private static final Comparator<Request> GLOBAL_FIRST =
-            Comparator.comparing(request -> !request.proposal.writes.areGlobal());
-
     private final int group;
     private final Clock clock;
     private final List<Request> waiters = new ArrayList<>();
 
-    private record Request(Proposal proposal, Deadline end) {}
+    /**
+     * A change of a global row needs a group without intents. Earlier waiters for a contended key
+     * would place one after the other until its wait is over. So it overtakes them, but each only
+     * once.
+     */
+    private enum Priority {
+        OVERTAKEN,
+        GLOBAL,
+        NORMAL
+    }
+
+    private record Request(Proposal proposal, Deadline end, Priority priority) {
+        static Request of(Proposal proposal, Deadline end) {
+            return new Request(
+                    proposal, end, proposal.writes.areGlobal() ? Priority.GLOBAL : Priority.NORMAL);
+        }
+
+        Request overtaken() {
+            return priority == Priority.NORMAL
+                    ? new Request(proposal, end, Priority.OVERTAKEN)
+                    : this;
+        }
+    }
 
     LockQueue(int group, Clock clock) {
         this.group = group;
@@ -57,16 +72,21 @@ final class LockQueue {
         }
         var requests = new ArrayList<>(waiters);
         waiters.clear();
-        requests.sort(GLOBAL_FIRST);
+        requests.sort(Comparator.comparing(Request::priority));
         Deadline end = clock.deadline(WAIT_MAX);
-        arrived.forEach(proposal -> requests.add(new Request(proposal, end)));
+        arrived.forEach(proposal -> requests.add(Request.of(proposal, end)));
         var held = new KeyLocks();
         state.group(group).intents().values().forEach(intent -> held.addAll(intent.locks()));
         var admitted = new ArrayList<Proposal>();
+        boolean hasGlobal = false;
         for (Request request : requests) {
             if (admit(request, held, state)) {
                 admitted.add(request.proposal);
+                hasGlobal |= request.priority == Priority.GLOBAL;
             }
+        }
+        if (hasGlobal) {
+            waiters.replaceAll(Request::overtaken);
         }
         return admitted;
     }
@@ -92,7 +112,7 @@ final class LockQueue {
         }
         boolean keepsLocks =
                 proposal.writes.phase() instanceof Proposal.Phase.Prepare
-                        || proposal.writes.areGlobal();
+                        || request.priority == Priority.GLOBAL;
         if (held.isEmpty() && !keepsLocks) {
             return true;
         }

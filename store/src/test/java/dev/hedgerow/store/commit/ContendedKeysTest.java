@@ -20,8 +20,6 @@ final class ContendedKeysTest {
     private final StoppedClock clock = new StoppedClock();
     private final ContendedKeys keys = new ContendedKeys(clock);
 
-    /** Advances only in waits. */
-
     /** Writes both keys, after it has read these. */
     private static Proposal write(int node, Key... reads) {
         Map<Key, Change> changes =

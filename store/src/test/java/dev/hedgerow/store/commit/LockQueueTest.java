@@ -57,4 +57,16 @@ final class LockQueueTest {
         assertThat(queue.admit(List.of(), withIntents())).containsExactly(move);
         assertThat(queue.admit(List.of(), withIntents())).containsExactly(earlier);
     }
+
+    @Test
+    void waiterIsOvertakenOnlyOnce() {
+        Proposal earlier = prepare("earlier", HOT);
+        Proposal move = prepare("move", SystemKeys.CATALOG);
+        Proposal next = prepare("next", SystemKeys.CATALOG);
+        assertThat(queue.admit(List.of(earlier, move, next), withIntents(intent()))).isEmpty();
+
+        assertThat(queue.admit(List.of(), withIntents())).containsExactly(move);
+        assertThat(queue.admit(List.of(), withIntents())).containsExactly(earlier);
+        assertThat(queue.admit(List.of(), withIntents())).containsExactly(next);
+    }
 }

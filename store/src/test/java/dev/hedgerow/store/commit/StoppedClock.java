@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** A clock that moves only when the test sets it. */
+/** A clock that advances only in waits. */
 final class StoppedClock implements Clock {
     long nanos;
 

@@ -1,0 +1,31 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DemoTest {
+    @Test
+    void demoOnThreeNodesKillsTheLeaderAndPrintsTheGap(@TempDir Path folder) {
+        PackagedCommand.Result demo =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(
+                                Map.of(),
+                                "demo",
+                                "--nodes",
+                                "3",
+                                "--exit",
+                                "--data",
+                                folder.resolve("demo").toString());
+
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        assertThat(demo.out())
+                .contains("killed the leader", "the killed node")
+                .containsPattern("acknowledged after \\d+ ms");
+    }
+}

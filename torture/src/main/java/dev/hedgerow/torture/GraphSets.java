@@ -1,0 +1,56 @@
+package dev.hedgerow.torture;
+
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.Query;
+import dev.hedgerow.torture.Registers.Outcome;
+import dev.hedgerow.torture.SetWorkload.Member;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sets of nodes. One Cypher statement counts the members and adds one. */
+final class GraphSets implements SetWorkload.Sets {
+    static final String GRAPH = "sets";
+    private static final String ADD =
+            "OPTIONAL MATCH (m:Member {bag: $set}) WITH count(m) AS seen CREATE (:Member {id: $value, bag: $set, seen: seen})";
+    private static final String READ =
+            "MATCH (m:Member {bag: $set}) RETURN m.id, m.seen ORDER BY m.seen";
+
+    @Override
+    public void create(Endpoint node) {
+        var _ =
+                node.rest()
+                        .graphs()
+                        .create(GRAPH, "node Member { id: I64 @key  bag: I64  seen: I64 }");
+    }
+
+    @Override
+    public Outcome add(Endpoint node, long set, long value) {
+        try {
+            var _ = query(node, ADD, Map.of("set", set, "value", value));
+            return Outcome.WRITTEN;
+        } catch (ClientException e) {
+            return Failures.outcome(e);
+        }
+    }
+
+    @Override
+    public Optional<List<Member>> read(Endpoint node, long set) {
+        try {
+            return Optional.of(
+                    query(node, READ, Map.of("set", set)).stream()
+                            .map(row -> new Member(row.getFirst(), row.getLast()))
+                            .toList());
+        } catch (ClientException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<List<Long>> query(
+            Endpoint node, String cypher, Map<String, @Nullable Object> parameters) {
+        return node.rest().graph(GRAPH).query(Query.of(cypher).with(parameters)).rows().stream()
+                .map(row -> row.stream().map(cell -> Long.valueOf(String.valueOf(cell))).toList())
+                .toList();
+    }
+}
