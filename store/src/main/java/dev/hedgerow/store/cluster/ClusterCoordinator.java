@@ -160,11 +160,12 @@ public final class ClusterCoordinator implements TransactionCoordinator {
             replica.progress().close(RaftGroups.SYSTEM, here.get());
             return replica.readers().at(here.get());
         }
+        long asked = environment.clock().nanos();
         ReadTimestamp read = system.read(deadline);
         if (isLeading()) {
             time.lead();
         } else {
-            time.follow(read.time());
+            time.follow(read.time(), asked);
         }
         return replica.readers().at(read.stamp());
     }

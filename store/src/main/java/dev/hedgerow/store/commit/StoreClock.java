@@ -64,8 +64,11 @@ public final class StoreClock implements InstantSource {
      * Follows the time of the cluster's leader instead of this machine's wall clock, so that one
      * wrong clock affects no other node. The first call can set the time back; it must come before
      * the time is used.
+     *
+     * @param time of the leader when it answered
+     * @param asked the monotonic time of this node before its request
      */
-    public void follow(Instant time) {
+    public void follow(Instant time, long asked) {
         long nanos = clock.nanos();
         lock.lock();
         try {
@@ -74,7 +77,10 @@ public final class StoreClock implements InstantSource {
                 readAt = nanos;
                 isUsed = true;
             }
-            leader = time;
+            // the answer can be as old as the request, for example after a pause of this process
+            Instant latest = time.plusNanos(nanos - asked);
+            Instant known = leader == null ? time : leader.plusNanos(nanos - leaderReadAt);
+            leader = known.isBefore(time) ? time : known.isAfter(latest) ? latest : known;
             leaderReadAt = nanos;
         } finally {
             lock.unlock();

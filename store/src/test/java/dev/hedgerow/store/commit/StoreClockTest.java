@@ -52,7 +52,7 @@ final class StoreClockTest {
         Instant leader = machine.instant();
         machine.jumps(Duration.ofDays(3));
         var follower = new StoreClock(machine, Instant.EPOCH);
-        follower.follow(leader);
+        follower.follow(leader, machine.nanos());
         assertThat(follower.instant()).isBetween(leader, leader.plus(SOON));
         machine.passes(Duration.ofMinutes(20));
         assertThat(follower.instant())
@@ -61,6 +61,19 @@ final class StoreClockTest {
         follower.lead();
         assertThat(follower.instant())
                 .isBetween(leader.plusSeconds(1_200), leader.plusSeconds(1_200).plus(SOON));
+    }
+
+    @Test
+    void answerOfTheLeaderFromBeforeAPauseDoesNotSlowTheTime() {
+        Instant leader = machine.instant();
+        clock.follow(leader, machine.nanos());
+        long asked = machine.nanos();
+        machine.passes(Duration.ofHours(1));
+
+        clock.follow(leader, asked);
+
+        Instant expected = leader.plus(Duration.ofHours(1));
+        assertThat(clock.instant()).isBetween(expected.minus(SOON), expected.plus(SOON));
     }
 
     @Test
