@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
@@ -100,7 +99,7 @@ final class TableAccounts implements TransferWorkload.Accounts {
                             .scanPaginator(scan -> scan.tableName(TABLE).consistentRead(true))
                             .items()
                             .stream()
-                            .flatMap(item -> Stream.ofNullable(item.get("transfer")))
+                            .flatMap(item -> Optional.ofNullable(item.get("transfer")).stream())
                             .map(TableItems::numbersOf)
                             .map(parts ->
                                     new Transfer(

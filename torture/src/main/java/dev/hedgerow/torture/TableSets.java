@@ -6,7 +6,6 @@ import dev.hedgerow.torture.SetWorkload.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
@@ -103,8 +102,7 @@ final class TableSets implements SetWorkload.Sets {
     }
 
     private static List<Member> members(Map<String, AttributeValue> item) {
-        return Stream.ofNullable(item.get("members"))
-                .flatMap(list -> list.l().stream())
+        return item.getOrDefault("members", AttributeValue.fromL(List.of())).l().stream()
                 .map(TableItems::numbersOf)
                 .map(pair -> new Member(pair.getFirst(), pair.getLast()))
                 .toList();
