@@ -129,8 +129,14 @@ class ReplicationTest {
         PackagedCommand.Result transferred =
                 command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");
         assertThat(transferred.code()).as(transferred.err()).isZero();
+        String address =
+                client(2).cluster().show().members().stream()
+                        .filter(member -> member.node().equals(cluster.id(1)))
+                        .findAny()
+                        .orElseThrow()
+                        .address();
         assertThat(command.run(node(2), "cluster", "ranges").out())
-                .containsPattern("(?m)^ *1 +" + cluster.id(1));
+                .containsPattern("(?m)^1 +" + address);
     }
 
     private void assertClientLeavesAStoppedNode() {
