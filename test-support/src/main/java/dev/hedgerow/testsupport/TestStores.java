@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /**
  * Opens the store for a test of a layer. With {@code -Dstore=replicated} it is that of a follower:
  * each read asks the leader for a timestamp, and each commit arrives through the log. With {@code
- * -Dgroups=N} in addition, the subspaces of the layers belong to N Raft groups in turn.
+ * -Dstore.groups=N} in addition, the subspaces of the layers belong to N Raft groups in turn.
  */
 public final class TestStores {
-    private static final int GROUPS = Integer.getInteger("groups", 1);
+    private static final int GROUPS = Integer.getInteger("store.groups", 1);
     private static final int FIRST_SUBSPACE = 16;
     private static final int LAST_SUBSPACE = 25;
 
