@@ -80,7 +80,9 @@ public interface Store extends AutoCloseable {
      */
     Instant time();
 
-    /** The newest commit that every new read sees. */
+    /**
+     * The newest commit that every new read sees. With several groups it can be a later timestamp.
+     */
     CommitTimestamp lastCommitted();
 
     /**

@@ -102,7 +102,8 @@ final class BatchTest {
             // the operations runner also writes during the batch, and does not count
             boolean ofBatch = !Thread.currentThread().getName().startsWith("operations");
             if (together != null && ofBatch) {
-                together.countDown();
+                // with several groups, this is the request for which the throttled ones wait
+                faultyStore.hold(together, () -> {});
                 try {
                     together.await();
                 } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.tables.wire.JsonInput;
+import dev.hedgerow.testsupport.TestStores;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -312,7 +313,8 @@ final class FuzzTest {
         seen.merge(String.valueOf(apiResponse.status()), 1, Integer::sum);
         assertThat(apiResponse.status()).as(about).isIn(200, 400);
         JsonInput.read(apiResponse.body(), (_, input) -> input.skip());
-        if (apiResponse.status() != 200) {
+        // with several groups, reads advance the timestamp too
+        if (apiResponse.status() != 200 && TestStores.hasOneGroup()) {
             assertThat(testTables.store.lastCommitted()).as(about).isEqualTo(before);
         }
     }

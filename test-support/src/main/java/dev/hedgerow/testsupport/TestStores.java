@@ -36,6 +36,11 @@ public final class TestStores {
         return System.getProperty("store", "").equals("replicated");
     }
 
+    /** Whether one log has all keys. */
+    public static boolean hasOneGroup() {
+        return GROUPS == 1;
+    }
+
     /** Opens the store on this disk, with what earlier stores on it have committed. */
     public static Store open(MemoryDisk disk, Environment environment) {
         return isReplicated() ? openFollower(disk, environment) : Stores.open(disk, environment);
