@@ -9,37 +9,37 @@
   <packaging>pom</packaging>
   <modules>
     <module>kernel</module>
-    <module>consensus</module>
-    <module>store</module>
-    <module>raft</module>
-    <module>test-support</module>
-    <module>tables</module>
+    <module>testing/harness</module>
+    <module>storage/consensus</module>
+    <module>storage/store</module>
+    <module>storage/raft</module>
+    <module>storage/cluster</module>
+    <module>control/operations</module>
+    <module>control/fleet</module>
+    <module>graphs/files</module>
+    <module>graphs/schema</module>
+    <module>graphs/imports</module>
+    <module>graphs/graph</module>
     <module>dynamodb</module>
-    <module>files</module>
-    <module>operations</module>
-    <module>fleet</module>
-    <module>cluster</module>
-    <module>schema</module>
-    <module>imports</module>
-    <module>graph</module>
-    <module>cypher</module>
-    <module>columns</module>
-    <module>query</module>
-    <module>service</module>
-    <module>api</module>
-    <module>console</module>
-    <module>server</module>
-    <module>client</module>
-    <module>packaged-node</module>
-    <module>cli</module>
+    <module>engine/cypher</module>
+    <module>engine/columns</module>
+    <module>engine/query</module>
+    <module>node/api</module>
+    <module>node/console</module>
+    <module>node/service</module>
+    <module>node/server</module>
+    <module>clients/java</module>
+    <module>clients/cli</module>
     <module>dist</module>
-    <module>simulation-runtime</module>
-    <module>simulation</module>
-    <module>torture</module>
-    <module>bench</module>
-    <module>acceptance</module>
-    <module>acceptance-cluster</module>
-    <module>compatibility</module>
+    <module>testing/test-support</module>
+    <module>testing/simulation-runtime</module>
+    <module>testing/simulation</module>
+    <module>testing/packaged-node</module>
+    <module>testing/torture</module>
+    <module>testing/bench</module>
+    <module>testing/architecture</module>
+    <module>testing/acceptance</module>
+    <module>testing/compatibility</module>
   </modules>
 
   <properties>
@@ -115,7 +115,7 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.6.0</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
@@ -199,22 +199,14 @@
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-path,-processing,-missing-explicit-ctor,-serial,-exports,-requires-automatic</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${dep.errorprone}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-ea -Xmx1g -XX:+UseSerialGC ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+          <argLine>-ea -Xmx1g -XX:+UseSerialGC ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/dist/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
           <!-- a module's tests that hang are a failure, too -->
           <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
           <properties>
@@ -251,7 +243,7 @@
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>tools/Format.java</argument>
+                <argument>dist/tools/Format.java</argument>
                 <argument>${format}</argument>
               </arguments>
             </configuration>
@@ -288,6 +280,30 @@
   </build>
 
   <profiles>
+    <!-- Error Prone and NullAway; -Dlint=skip compiles without them -->
+    <profile>
+      <id>lint</id>
+      <activation><property><name>lint</name><value>!skip</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${dep.errorprone}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>replicated</id>
       <activation><property><name>!test</name></property></activation>

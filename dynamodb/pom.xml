@@ -9,12 +9,13 @@
   </parent>
   <artifactId>dynamodb</artifactId>
   <properties>
-    <replicated.tests>EventLoopRequestTest</replicated.tests>
+    <replicated.tests>EventLoopRequestTest, *ItemTest, *ItemsTest, Transact*Test, Batch*Test, Stream*Test</replicated.tests>
   </properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
@@ -22,8 +23,9 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -9,5 +9,6 @@
   </parent>
   <artifactId>kernel</artifactId>
   <dependencies>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

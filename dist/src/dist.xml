@@ -22,14 +22,14 @@
       <outputDirectory>lib</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/bin</directory>
+      <directory>${maven.multiModuleProjectDirectory}/dist/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}</directory>
       <outputDirectory/>
-      <includes><include>LICENSE*</include><include>NOTICE*</include><include>*.md</include><include>docs/*.md</include><include>decisions/*.md</include></includes>
+      <includes><include>LICENSE*</include><include>NOTICE*</include><include>*.md</include><include>docs/**</include></includes>
     </fileSet>
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/examples</directory>

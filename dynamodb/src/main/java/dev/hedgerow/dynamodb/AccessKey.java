@@ -1,7 +1,5 @@
 package dev.hedgerow.dynamodb;
 
-import dev.hedgerow.tables.Permission;
-
 /**
  * An access key that signs requests.
  *

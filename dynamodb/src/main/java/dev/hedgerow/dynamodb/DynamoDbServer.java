@@ -7,7 +7,6 @@ import dev.hedgerow.dynamodb.protocol.RequestProcessor;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.tables.RequestHandler;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -1,5 +1,66 @@
 /**
- * The server of the DynamoDB API: HTTP/1.1 for {@link dev.hedgerow.tables.Tables}.
+ * DynamoDB's JSON API on the store, without HTTP.
+ *
+ * <p>{@link dev.hedgerow.dynamodb.Tables} is the entry point: it takes the name of an operation and
+ * a body, and returns a status and a body. A request is parsed once. Errors are found in DynamoDB's
+ * order: JSON, parameters, values, expressions, then what needs the table. All reads go through
+ * {@code ReadExecutor}, which asks the owners of all ranges for confirmation ({@link
+ * dev.hedgerow.dynamodb.ReadBarrier}) before it chooses the timestamp. All writes are transactions
+ * of the store. They also write the index entries of their items.
+ *
+ * <p>{@code TableLifecycleJob}, an operation, completes state changes of tables: it activates new
+ * tables, fills indexes and deletes data, in steps that can be repeated. Writers maintain a new
+ * index from the transaction that requests it. Requests read it when the earlier items have been
+ * added.
+ *
+ * <p>Stored format 1. Subspace 22, tables:
+ *
+ * <pre>
+ *  ("table", name)                    (1, name, number, state, created in ms, keys, (index…), settings)
+ *                                      keys: ((name, type)… of the partition, (name, type)… of the order)
+ *                                      index: (name, number, global, keys, projection, (attribute…),
+ *                                       state, read units, write units, vector?)
+ *                                      vector: (attribute, dimensions, distance, ((name, type, partition key)…))
+ *                                      settings: (read units, write units, on demand since ms,
+ *                                       deletion protection, infrequent access, expiry, stream,
+ *                                       recoverable since ms)
+ *                                      expiry: () or (attribute, number, state, changed in ms)
+ *                                      stream: () or (id, view, created in ms)
+ *  ("next id")                        (the number of the next table, stream or index)
+ *  ("filled", table, number)          (the key of the last item that was added)
+ *  ("counts", table)                  (counted in ms, ((number, items, bytes)…))
+ *  ("tag", table, key)                (value)
+ *  ("stream", table name, label)      (table name, stream, keys, commit that ended it or null)
+ *  ("backup", table name, id)         (id, name, table's row, timestamp, created in ms, items, bytes); the key protects the timestamp
+ *  ("restore", table)                 (source table, its name, backup or null, timestamp, done); protects the timestamp until it is done
+ *  ("token", token)                   (SHA-256 of the request, expiry in ms)
+ *  ("token expiry", ms, token)        ()
+ * </pre>
+ *
+ * <p>Subspace 23, items. Each value is an item in the format of {@code tables.value}:
+ *
+ * <pre>
+ *  (table, 0, hash, partition key, sort key?)
+ *  (table, index, hash, part of the partition key…, part of the sort key…, digest)
+ *  (table, expiry, seconds, hash, partition key, sort key?)             ()
+ * </pre>
+ *
+ * <p>In keys, a text is a string, a binary value is bytes, and a number is a tuple with its
+ * encoding. The hash has 32 bits of the partition key. The digest has 16 bytes of SHA-256 over the
+ * key of the item, and distinguishes rows with equal index keys. An index entry contains the
+ * projected attributes. An entry of a vector index also has the vector, as 32-bit numbers in a
+ * binary value with an empty name.
+ *
+ * <p>System tables have negative numbers and no rows here: {@link
+ * dev.hedgerow.dynamodb.SystemTable}.
+ *
+ * <p>Subspace 24, stream records. Keys and both images are items:
+ *
+ * <pre>
+ *  (stream, commit, position in it)      (event, expired, keys, before or null, after or null)
+ * </pre>
+ *
+ * <h2>HTTP server</h2>
  *
  * <p>{@code DynamoDbServer} is the entry point. A connection ({@code http}) reads one request with
  * limits of size and time, and reads the next one only after the response is written. So pipelined

@@ -3,7 +3,6 @@ package dev.hedgerow.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.hedgerow.tables.Permission;
 import dev.hedgerow.testsupport.TestStores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.hedgerow.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.Seeds;
 import java.time.Instant;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommitTimestampTest {
-    private static final long SEED = Long.getLong("seed", 20261121);
+    private static final long SEED = Seeds.next();
 
     @Test
     void commitIdIsReadAsItWasWritten() {

@@ -3,6 +3,7 @@ package dev.hedgerow.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IdsTest {
-    private static final long SEED = Long.getLong("seed", 20261121);
+    private static final long SEED = Seeds.next();
 
     private final SteppedClock clock = new SteppedClock(1_700_000_000_000L);
     private final Ids ids = new Ids(new Environment(clock, new SystemThreads(), new Random(SEED)));

@@ -1,6 +1,6 @@
 package dev.hedgerow.dynamodb.protocol;
 
-import dev.hedgerow.tables.ApiAction;
+import dev.hedgerow.dynamodb.ApiAction;
 import java.util.Optional;
 
 /** Parses the header {@code X-Amz-Target}. */

@@ -2,6 +2,7 @@ package dev.hedgerow.dynamodb.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +57,7 @@ final class AuthorizationReaderTest {
 
     @Test
     void cachedHeaderIsParsedLikeANewOne() {
-        long seed = System.nanoTime();
+        long seed = Seeds.next();
         var random = new SplittableRandom(seed);
         var old = new AuthorizationReader();
         for (int i = 0; i < 20_000; i++) {

@@ -1,0 +1,466 @@
+package dev.hedgerow.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.kernel.Failure;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands for tokens, the current graph and the doctor, and exit codes. */
+class CommandsTest {
+    private static final String NO_OPERATIONS = "{\"operations\": []}";
+
+    @TempDir Path home;
+    private final AnsweringNode node = new AnsweringNode();
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private int run(String... arguments) {
+        return run(Map.of(), arguments);
+    }
+
+    private int run(Map<String, String> more, String... arguments) {
+        Map<String, String> environment = new HashMap<>(more);
+        environment.put("HOME", home.toString());
+        return node.run(environment, arguments);
+    }
+
+    private String out() {
+        return node.out();
+    }
+
+    private String err() {
+        return node.err();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            // these errors are retried for a while
+            names = {"NOT_READY", "SHUTTING_DOWN", "OVERLOADED"})
+    void everyFailureHasTheExitCodeOfItsKind(Failure failure) {
+        node.status(400);
+        node.answers(
+                "/v1/graphs/g", "{\"code\": \"%s\", \"detail\": \"d\"}".formatted(failure.code()));
+        int expected =
+                switch (failure.kind()) {
+                    case FAILED -> 1;
+                    case WRONG_USE -> 2;
+                    case NOT_FOUND -> 3;
+                    case CONFLICT -> 4;
+                    case REFUSED -> 5;
+                    case NOT_ALLOWED -> 6;
+                    case UNAVAILABLE -> 7;
+                };
+
+        assertThat(run("graph", "show", "g")).isEqualTo(expected);
+        assertThat(err()).isEqualTo("hedgerow: d\n");
+        assertThat(out()).isEmpty();
+    }
+
+    @Test
+    void failureAsJsonHasCodeAndPlaces() {
+        node.status(404);
+        node.answers(
+                "/v1/graphs/g", "{\"code\": \"graph_not_found\", \"detail\": \"There is none\"}");
+
+        assertThat(run("graph", "show", "g", "--output", "json")).isEqualTo(3);
+        assertThat(err()).contains("\"code\" : \"graph_not_found\"", "\"violations\" : [ ]");
+    }
+
+    @Test
+    void tokenIsMadeWithItsScopeAndShownAlone() {
+        node.answers(
+                "/v1/tokens",
+                """
+                {"id": "to_1", "token": "hg_secret", "name": "agent", "tenant": "default",
+                 "right": "write", "graphs": ["flights"], "branches": "agent/",
+                 "issuer": "admin", "createdAt": "2026-01-01T00:00:00Z"}\
+                """);
+
+        int code =
+                run(
+                        "token",
+                        "create",
+                        "agent",
+                        "--right",
+                        "write",
+                        "--graph",
+                        "flights",
+                        "--branches",
+                        "agent/",
+                        "--valid",
+                        "2h");
+
+        assertThat(code).isZero();
+        assertThat(out()).isEqualTo("hg_secret\n");
+        assertThat(err()).contains("to_1", "to write flights, branches agent/*", "shown only now");
+        assertThat(node.asked().getFirst())
+                .contains(
+                        "\"right\":\"write\"",
+                        "\"graphs\":[\"flights\"]",
+                        "\"branches\":\"agent/\"",
+                        "\"validSeconds\":7200");
+        assertThat(run("token", "create", "agent", "--valid", "soon")).isEqualTo(2);
+        assertThat(err()).contains("'soon' is not a time: expected such as 90s");
+        assertThat(run("token", "create", "agent", "--right", "own")).isEqualTo(2);
+    }
+
+    @Test
+    void keyIsMadeForSomeTablesAndPrintedAsAShellWantsIt() {
+        node.answers(
+                "/v1/keys",
+                """
+                {"id": "AK1", "secret": "s", "name": "ada", "tables": ["shop-*"],
+                 "actions": ["write"], "issuer": "admin", "createdAt": "2026-01-01T00:00:00Z"}\
+                """);
+
+        int code =
+                run(
+                        "key",
+                        "create",
+                        "ada",
+                        "--table",
+                        "shop-*",
+                        "--action",
+                        "write",
+                        "--valid",
+                        "1d");
+
+        assertThat(code).isZero();
+        assertThat(out()).isEqualTo("AWS_ACCESS_KEY_ID=AK1\nAWS_SECRET_ACCESS_KEY=s\n");
+        assertThat(err()).contains("AK1 for ada, write on shop-*", "shown only now");
+        assertThat(node.asked().getFirst())
+                .contains(
+                        "\"tables\":[\"shop-*\"]",
+                        "\"actions\":[\"write\"]",
+                        "\"validSeconds\":86400");
+    }
+
+    @Test
+    void scanReadsAllPagesAndPrintsOneItemOnEachLine() {
+        node.answers("{\"Items\": [{\"id\": {\"S\": \"a\"}}]}");
+
+        assertThat(
+                        run(
+                                "table",
+                                "scan",
+                                "items",
+                                "--filter",
+                                "n > :n",
+                                "--values",
+                                "{\":n\":{\"N\":\"1\"}}"))
+                .isZero();
+        assertThat(out()).isEqualTo("{\"id\":{\"S\":\"a\"}}\n");
+        assertThat(err()).contains("1 item of items");
+        assertThat(node.asked().getLast())
+                .startsWith("POST /v1/tables/Scan ")
+                .contains("\"FilterExpression\":\"n > :n\"", "{\":n\":{\"N\":\"1\"}}");
+    }
+
+    @Test
+    void itemThatIsNotThereIsAnExitCode() {
+        node.answers("{}");
+
+        assertThat(run("table", "get", "items", "{\"id\":{\"S\":\"a\"}}")).isEqualTo(3);
+        assertThat(err()).contains("items has no such item");
+        assertThat(run("table", "get", "items", "{id")).isEqualTo(2);
+        assertThat(run("table", "delete", "items")).isEqualTo(2);
+        assertThat(err()).contains("--whole");
+        assertThat(run("table", "delete", "items", "--whole")).isEqualTo(2);
+        assertThat(err()).contains("deletes items and all its items", "--yes");
+        assertThat(run("table", "delete", "items", "--whole", "--yes")).isZero();
+        assertThat(node.asked().getLast()).startsWith("POST /v1/tables/DeleteTable ");
+    }
+
+    @Test
+    void currentGraphIsSetOnceAndWrittenAsAPoint() {
+        String commits = "{\"graph\": \"flights\", \"branch\": \"dev\", \"commits\": []}";
+        node.answers("/v1/graphs/flights/commits", commits);
+        assertThat(run("log", ".")).isEqualTo(2);
+        assertThat(err()).contains("There is no current graph", "hedgerow use GRAPH");
+
+        assertThat(run("use", "flights@dev")).isZero();
+        assertThat(run("log", ".")).isZero();
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/commits?on=dev");
+        assertThat(run("log", ".@main")).isZero();
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/commits?on=main");
+        node.answers("/v1/graphs/other/commits", commits);
+        assertThat(run(Map.of("HEDGEROW_GRAPH", "other"), "log", ".")).isZero();
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/other/commits");
+        node.forget();
+        assertThat(run("use")).isZero();
+        assertThat(out()).isEqualTo("The current graph is flights@dev; write it '.'\n");
+        assertThat(Files.exists(home.resolve(".hedgerow/graph"))).isTrue();
+    }
+
+    @Test
+    void currentGraphBelongsToItsNode() {
+        node.answers("{\"graph\": \"flights\", \"branch\": \"main\", \"commits\": []}");
+        assertThat(run("use", "flights")).isZero();
+        try (var other = new AnsweringNode()) {
+            Map<String, String> environment = Map.of("HOME", home.toString());
+            assertThat(other.run(environment, "log", ".")).isEqualTo(2);
+            assertThat(other.err()).contains("There is no current graph");
+        }
+
+        assertThat(run("log", ".")).isZero();
+        assertThat(run("use", "--none")).isZero();
+        assertThat(run("log", ".")).isEqualTo(2);
+    }
+
+    @Test
+    void K8_clusterVerifyFindsAMemberWithOtherData() {
+        String member = "{\"node\":\"%s\",\"address\":\"%s:1\",\"role\":\"voter\"}";
+        String checksum = "{\"node\":\"%s\",\"at\":\"co_1\",\"rows\":7,\"crc\":\"%s\"}";
+        String members = member.formatted("a", "a") + "," + member.formatted("b", "b");
+        node.answers("/v1/cluster", "{\"id\":\"c\",\"members\":[%s]}".formatted(members));
+        node.answers("/v1/cluster/members/a/checksum", checksum.formatted("a", "01"));
+        node.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "01"));
+        assertThat(run("cluster", "verify")).isZero();
+        assertThat(node.asked()).last().asString().contains("b/checksum?at=co_1");
+
+        node.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "02"));
+        assertThat(run("cluster", "verify")).isEqualTo(1);
+        assertThat(node.out()).contains("do not have the same data");
+    }
+
+    @Test
+    void doctorSaysWhatIsWrongAndWhatToDo() {
+        node.answers("/v1/version", "{\"version\": \"9\"}");
+        node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
+        node.answers(
+                "/v1/tokens/self",
+                "{\"name\": \"admin\", \"tenant\": \"default\", \"right\": \"administer\"}");
+        node.answers(
+                "/v1/graphs",
+                """
+                {"graphs": [{"id": "gr_1", "name": "flights", "createdAt": "2026-01-01T00:00:00Z",
+                             "freshness": {"state": "behind", "commits": 2, "lagMs": 90000}}]}\
+                """);
+        node.answers("/v1/operations", NO_OPERATIONS);
+        node.answers(
+                "/v1/volumes",
+                """
+                {"volumes": [{"id": "vo_1", "state": "attached", "sizeBytes": 100000000000,
+                              "usedBytes": 99900000000, "graphs": 1, "slots": 50},
+                             {"id": "vo_2", "state": "lost", "sizeBytes": 1, "usedBytes": 0,
+                              "graphs": 0, "slots": 50}]}\
+                """);
+
+        assertThat(run("doctor")).isEqualTo(1);
+        assertThat(out())
+                .contains("pinned release, 2 commits behind", "hedgerow release promote flights")
+                .contains("vo_2 is lost")
+                .contains("the command is development, the node 9")
+                .contains("100 MB of 100 GB free, 1 of 50 graphs", "make room")
+                .contains("admin, to administer all graphs");
+    }
+
+    @Test
+    void doctorDoesNotWarnAboutTheScopeOfAToken() {
+        node.answers("/v1/version", "{\"version\": \"development\"}");
+        node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
+        node.answers(
+                "/v1/tokens/self",
+                "{\"name\": \"ada\", \"tenant\": \"default\", \"right\": \"read\", \"graphs\": [\"a\"]}");
+        node.answers("/v1/graphs", "{\"graphs\": []}");
+        node.answers("/v1/operations", NO_OPERATIONS);
+        node.answers("/v1/volumes", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
+
+        assertThat(run("doctor")).isZero();
+        assertThat(out()).contains("this token sees only some graphs").doesNotContain("warning");
+    }
+
+    @Test
+    void exportOntoAFullDiskNamesItsFile() {
+        node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
+
+        assertThat(run("export", "g", "--to", "/dev/full")).isEqualTo(1);
+        assertThat(err())
+                .isEqualTo("hedgerow: /dev/full could not be written: No space left on device\n");
+    }
+
+    @Test
+    void shellCanCompleteCommands() {
+        assertThat(run("completion", "bash")).isZero();
+        assertThat(out()).contains("complete -F", "materialize", "--min-commit");
+        node.forget();
+        assertThat(run("completion", "zsh")).isZero();
+        assertThat(out()).startsWith("autoload -U +X compinit").contains("bashcompinit");
+        assertThat(run("completion", "fish")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"export g", "query g RETURN", "log g", "operation list", "version", "help"})
+    void outputOntoAFullDiskFails(String command) throws IOException {
+        node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
+        node.answers("/v1/graphs/g/query", "{\"columns\": [], \"rows\": [], \"statistics\": {}}");
+        node.answers("/v1/graphs/g/commits", "{\"commits\": []}");
+        node.answers("/v1/operations", NO_OPERATIONS);
+
+        try (var full = new FileOutputStream("/dev/full")) {
+            assertThat(node.run(full, Map.of(), command.split(" "))).isEqualTo(1);
+        }
+        assertThat(err())
+                .contains("hedgerow: The output could not be written: No space left on device");
+    }
+
+    @Test
+    void schemaFileIsAnArgumentOrAnOption() throws IOException {
+        Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
+        node.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
+
+        assertThat(run("schema", "plan", "g", schema.toString())).isZero();
+        assertThat(run("schema", "plan", "g", "--schema", schema.toString())).isZero();
+        assertThat(run("schema", "apply", "g", "--schema", schema.toString())).isZero();
+        assertThat(run("schema", "apply", "g")).isEqualTo(2);
+        assertThat(err()).contains("Name one schema file");
+    }
+
+    @Test
+    void planOfManyGraphsIsGroupedOverAllPages() throws IOException {
+        Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
+        node.answers(
+                "/v1/schema/plan",
+                """
+                {"plans": [
+                  {"steps": ["add A.b: I32?"], "refusals": [], "graphs": ["cust/1", "cust/2"]},
+                  {"steps": [], "refusals": [{"place": "A.a", "problem": "it is gone"}],
+                   "graphs": ["cust/3"]}]}
+                """);
+
+        assertThat(run("schema", "plan", "cust/*", schema.toString())).isEqualTo(5);
+
+        assertThat(out())
+                .contains("2 graphs:", "  add A.b: I32?", "  in cust/1, cust/2")
+                .contains("1 graph cannot be brought to this schema:", "  A.a: it is gone");
+        assertThat(run("schema", "plan", "cust/*@dev", schema.toString())).isEqualTo(2);
+    }
+
+    @Test
+    void freshnessOfAllGraphsBeginsWithTheWorst() {
+        node.answers(
+                "/v1/graphs",
+                """
+                {"graphs": [{"name": "a", "freshness": {"state": "fresh"}},
+                            {"name": "b", "freshness": {"state": "behind", "lagMs": 5}},
+                            {"name": "c", "freshness": {"state": "behind", "lagMs": 7000}}]}\
+                """);
+
+        assertThat(run("freshness")).isZero();
+        assertThat(out().lines().skip(1).map(line -> line.substring(0, 1)))
+                .containsExactly("c", "b", "a");
+    }
+
+    @Test
+    void operationsNameTheirGraphs() {
+        node.answers(
+                "/v1/operations",
+                """
+                {"operations": [{"id": "op_1", "kind": "materialize", "state": "running",
+                  "targets": [{"kind": "graph", "id": "gr_1", "mode": "shared", "name": "shop"},
+                              {"kind": "volume", "id": "vo_1", "mode": "shared"}],
+                  "steps": [{"name": "build", "state": "done"}, {"name": "swap", "state": "running"}],
+                  "progress": {"done": 9, "total": 9, "unit": "rows", "text": "build"},
+                  "createdAt": "2026-01-01T00:00:00Z"}]}\
+                """);
+
+        assertThat(run("operation", "list")).isZero();
+        assertThat(out()).contains("shop, volume vo_1").doesNotContain("gr_1");
+    }
+
+    @Test
+    void mergeWithConflictsSaysHowToSettleThem() {
+        node.status(409);
+        node.answers(
+                """
+                {"code": "merge_conflict", "detail": "1 conflict; nothing was merged",
+                 "conflicts": [{"entity": "A[2]", "kind": "property", "property": "u",
+                                "base": {}, "ours": {"value": "p"},
+                                "theirs": {"value": "q"}}]}\
+                """);
+
+        assertThat(run("branch", "merge", "g", "dev")).isEqualTo(4);
+        assertThat(out()).contains("--resolve 'A[2].u=theirs'", "--take theirs");
+    }
+
+    @Test
+    void mergePreviewNamesChangesOfTheSchema() {
+        node.answers(
+                """
+                {"graph": "g", "from": "dev", "into": "main", "fromCommit": "co_2", "intoCommit": "co_1",
+                 "counts": {}, "changes": [], "schema": ["add A.b: I32?"], "conflicts": [],
+                 "violations": [], "truncated": false}\
+                """);
+
+        assertThat(run("branch", "merge", "g", "dev", "--preview")).isZero();
+        assertThat(out())
+                .contains("Merging dev (co_2) into main (co_1): no rows changed, no conflicts")
+                .contains("schema: add A.b: I32?");
+    }
+
+    @Test
+    void stoppedNodeIsNamedByItsFolder() {
+        String data = home.resolve("data").toString();
+
+        assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
+        assertThat(err()).contains("No node runs on the data folder " + data, "hedgerow up --data");
+    }
+
+    @Test
+    void helpHasAPageAboutLoadingFiles() {
+        assertThat(run("help", "loading-files")).isZero();
+        assertThat(out()).startsWith("# Loading files").contains("--mode sync", "JSONL");
+    }
+
+    @Test
+    void helpPrintsEveryPageOfTheDocuments() throws IOException {
+        List<String> pages;
+        try (Stream<Path> files = Files.list(Repository.file("docs"))) {
+            pages =
+                    files.filter(Files::isRegularFile)
+                            .map(page -> page.getFileName().toString().replace(".md", ""))
+                            .toList();
+        }
+
+        assertThat(pages)
+                .hasSizeGreaterThanOrEqualTo(5)
+                .allSatisfy(page -> {
+                    node.forget();
+                    assertThat(run("help", page)).isZero();
+                    assertThat(out()).startsWith("# ");
+                    assertThat(run("help")).isZero();
+                    assertThat(out()).contains(page);
+                });
+    }
+
+    @Test
+    void helpHasAPageAboutCypher() {
+        assertThat(run("help", "cypher")).isZero();
+        assertThat(out()).startsWith("# Cypher").contains("ZONED DATETIME", "elementId(n)");
+    }
+
+    @Test
+    void helpHasAPageAboutTheSchemaLanguage() {
+        assertThat(run("help", "schema-language")).isZero();
+        assertThat(out()).startsWith("# The schema language").contains("@key", "Decimal(p,s)");
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Reads and validates the parameters of requests, in the order in which DynamoDB reports errors.
+ */
+@NullMarked
+package dev.hedgerow.dynamodb.request;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** What is stored about tables: schemas, indexes, settings, statistics and backups. */
+@NullMarked
+package dev.hedgerow.dynamodb.schema;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hedgerow</groupId>
+    <artifactId>hedgerow</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>columns</artifactId>
+  <dependencies>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <!-- The tests of bench use the reference interpreter, so Maven needs this jar also in a build without tests. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution><id>default-testCompile</id><configuration><skip>false</skip></configuration></execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

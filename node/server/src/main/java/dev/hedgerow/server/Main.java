@@ -1,0 +1,427 @@
+package dev.hedgerow.server;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.kernel.Task;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
+import dev.hedgerow.server.http.HttpServer;
+import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.Routes;
+import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.server.mcp.McpRoute;
+import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.ConfigurationPage;
+import dev.hedgerow.server.node.ConfigurationReader;
+import dev.hedgerow.server.node.Logs;
+import dev.hedgerow.server.node.Node;
+import dev.hedgerow.server.node.NodeConfiguration;
+import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.server.node.NodeOption;
+import dev.hedgerow.server.node.NodeTls;
+import dev.hedgerow.server.node.RestoredDataFolder;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.session.BrowserSessions;
+import dev.hedgerow.server.status.Readiness;
+import dev.hedgerow.server.status.StatusRoutes;
+import dev.hedgerow.server.status.Version;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.Stores;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/**
+ * {@code hedgerow up}: runs a node until it is stopped. When the node is ready, it prints a line
+ * for scripts: {@code hedgerow: listening on URL}.
+ */
+public final class Main {
+    private static final Limits LIMITS = Limits.DEFAULT;
+
+    /** A member that is further behind reports that it is not ready. */
+    private static final Duration LAG_MAX = Duration.ofSeconds(1);
+
+    private static final System.Logger LOG = System.getLogger(Main.class.getName());
+
+    private static final String CONFIG_HELP =
+            """
+            hedgerow config show [--SETTING VALUE …]   shows each setting and where it comes from
+            hedgerow config reference                  explains all settings
+
+            'config show' takes the options of 'hedgerow up', and reads the same file and environment.\
+            """;
+
+    private static final String CLUSTER_HELP =
+            """
+            hedgerow cluster init --data DIR [--cluster-address HOST:PORT]
+
+            Makes a stopped node the first member of a new cluster. Its data is the data of the cluster.
+            Other nodes reach it at the address, which is 127.0.0.1:7421 unless it is given.\
+            """;
+
+    private static final String RESTORE_HELP =
+            """
+            hedgerow restore BACKUP --data DIR   creates a data folder from a backup
+            hedgerow restore BACKUP --check      verifies a backup
+
+            BACKUP is a folder that 'hedgerow backup' created. DIR must be empty or not exist.
+            Start the restored node with 'hedgerow up --data DIR'.\
+            """;
+
+    private final NodeConfiguration configuration;
+    private final Environment world;
+    private final RestContext restContext;
+    private final AtomicReference<Optional<Node>> node = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<DynamoDbEndpoint>> tables =
+            new AtomicReference<>(Optional.empty());
+    private final Instant startedAt;
+
+    private Main(NodeConfiguration configuration, Environment world) {
+        this.configuration = configuration;
+        this.world = world;
+        this.restContext =
+                new RestContext(
+                        world,
+                        configuration.quotas(),
+                        LIMITS.bodies().memoryMax(),
+                        configuration.data().resolve("uploads"));
+        this.startedAt = world.clock().instant();
+    }
+
+    /** Runs a node with these flags until it is stopped. */
+    public static void main(String[] args) {
+        List<String> words = List.of(args);
+        String command = words.isEmpty() ? "" : words.getFirst();
+        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
+        try {
+            if (words.contains("--help")) {
+                print(
+                        switch (command) {
+                            case "config" -> CONFIG_HELP;
+                            case "restore" -> RESTORE_HELP;
+                            case "cluster" -> CLUSTER_HELP;
+                            default -> help();
+                        });
+                return;
+            }
+            if (words.contains("--version")) {
+                print("hedgerow " + Version.ofBuild());
+                return;
+            }
+            if (command.equals("config")) {
+                print(config(rest).stripTrailing());
+                return;
+            }
+            if (command.equals("restore")) {
+                print(restore(rest));
+                return;
+            }
+            if (command.equals("cluster")) {
+                print(foundCluster(rest.subList(Math.min(1, rest.size()), rest.size())));
+                return;
+            }
+            var configuration = ConfigurationReader.read(words, System.getenv());
+            new Main(configuration, Environment.system()).run();
+        } catch (HedgerowException e) {
+            System.err.println("hedgerow: " + e.getMessage());
+            e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
+            System.exit(e.failure().kind().exitCode());
+        }
+    }
+
+    private static void print(String text) {
+        System.out.println(text);
+        if (System.out.checkError()) {
+            throw HedgerowException.of(Failure.INPUT_OUTPUT, "The output could not be written");
+        }
+    }
+
+    /** {@code config reference}, or {@code config show} with flags as of {@code up}. */
+    private static String config(List<String> words) {
+        if (words.equals(List.of("reference"))) {
+            return ConfigurationPage.markdown();
+        }
+        if (!words.isEmpty() && words.getFirst().equals("show")) {
+            var text = new StringBuilder();
+            ConfigurationReader.effective(words.subList(1, words.size()), System.getenv())
+                    .forEach(each ->
+                            text.append(
+                                    "%-14s  %-20s  %s%n"
+                                            .formatted(
+                                                    each.setting().key(),
+                                                    each.value(),
+                                                    each.place())));
+            return text.toString();
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "Expected 'hedgerow config reference' or 'hedgerow config show'");
+    }
+
+    /** {@code cluster init} with flags as of {@code up}. */
+    private static String foundCluster(List<String> flags) {
+        var configuration = ConfigurationReader.read(flags, System.getenv());
+        try (var _ = NodeFiles.lock(configuration.data())) {
+            String address = ClusterStart.found(configuration, Environment.system());
+            return """
+            The node in %1$s is the first member of a cluster, at %2$s
+            Start it with:                  hedgerow up --data %1$s
+            Then let other nodes join with: hedgerow cluster token\
+            """
+                    .formatted(configuration.data(), address);
+        }
+    }
+
+    /** {@code restore BACKUP --data DIR}, or {@code restore BACKUP --check}. */
+    private static String restore(List<String> words) {
+        if (words.size() == 2 && words.get(1).equals("--check")) {
+            Path folder = Path.of(words.getFirst());
+            Backup whole = Backups.verify(folder);
+            return "The backup is complete: %,d bytes up to %s%s"
+                    .formatted(whole.bytes(), whole.stamp().instant(), warning(folder));
+        }
+        if (words.size() != 3 || !words.get(1).equals("--data")) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Expected 'hedgerow restore BACKUP --data DIR' or 'hedgerow restore BACKUP"
+                            + " --check'");
+        }
+        Path data = Path.of(words.get(2));
+        Backup backup = RestoredDataFolder.restore(Path.of(words.getFirst()), data);
+        return """
+        Restored %,d bytes up to %s into %s
+        Start it with: hedgerow up --data %s
+        At its first start the node writes a new administrator's token.%s\
+        """
+                .formatted(
+                        backup.bytes(),
+                        backup.stamp().instant(),
+                        data,
+                        data,
+                        warning(Path.of(words.getFirst())));
+    }
+
+    /** A warning about a backup that other users can read. */
+    private static String warning(Path backup) {
+        return PrivateFolders.isOpen(backup)
+                ? "\nOther users of this machine can read the backup, and access keys in it: chmod 700 "
+                        + backup
+                : "";
+    }
+
+    private static String help() {
+        var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a node\n\n");
+        for (NodeOption nodeOption : NodeOption.values()) {
+            String sentence = nodeOption.meaning();
+            int end = sentence.indexOf(". ");
+            text.append(
+                    "  --%-15s %s (%s)%n"
+                            .formatted(
+                                    nodeOption.key(),
+                                    end < 0 ? sentence : sentence.substring(0, end + 1),
+                                    nodeOption.fallback()));
+        }
+        return text.append(
+                        """
+
+                        Flags override environment variables such as HEDGEROW_PORT, and these override the file
+                        hedgerow.properties, or the file of --config.
+                        'hedgerow config reference' describes each setting, 'hedgerow config show' prints the values.\
+                        """)
+                .toString();
+    }
+
+    /** Locks the data folder until the process ends, before anything in it changes. */
+    private void run() {
+        try (var _ = NodeFiles.lock(configuration.data())) {
+            runLocked();
+        }
+    }
+
+    private void runLocked() {
+        var files = new NodeFiles(configuration.data(), home());
+        // libraries write temporary files there, and a killed process cannot delete them
+        System.setProperty("java.io.tmpdir", files.emptiedScratch().toString());
+        Logs.begin(files.logs(), configuration.logging());
+        files.reportOpened();
+        // the library is loaded while the HTTP server starts
+        Task<?> library =
+                Task.start(world.threads(), "library", () -> Stores.loadLibrary(files.libraries()));
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Optional<NodeTls> tls = NodeTls.of(configuration, world);
+        HttpServer httpServer =
+                HttpServer.start(settings(files, tls), routes(meters), world, meters);
+        String address = configuration.bind() + ":" + httpServer.port();
+        var stopped = new CountDownLatch(1);
+        try {
+            var _ = library.await();
+            ClusterStart.join(configuration, world);
+            Node started = Node.start(configuration, address, world);
+            started.whenFailed(Main::end);
+            node.set(Optional.of(started));
+            files.token(started.useCases().accessTokens());
+            tls.ifPresent(certificate -> certificate.start(started, meters));
+            tables.set(
+                    configuration
+                            .listening()
+                            .dynamodb()
+                            .map(requested -> open(requested, started, tls, meters)));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
+            restContext.open(started.useCases(), started.id());
+            started.measure(meters, configuration.data(), world);
+            started.warmUp(world);
+        } catch (RuntimeException | Error e) {
+            httpServer.close();
+            throw e;
+        }
+        String url = configuration.url(httpServer.port());
+        files.announce(url, node.get().flatMap(Node::cluster), tls.map(NodeTls::certificate));
+        System.out.println("hedgerow: data in " + configuration.data());
+        System.out.println("hedgerow: the administrator's token is in " + files.tokenFile());
+        tables.get()
+                .ifPresent(port ->
+                        System.out.println(
+                                "hedgerow: DynamoDB at %s, %s"
+                                        .formatted(
+                                                configuration.url(port.port()),
+                                                port.unsigned()
+                                                        ? "unsigned requests: for tests only"
+                                                        : "for access keys of 'hedgerow key create'")));
+        consoleLink(files, url).ifPresent(System.out::println);
+        System.out.println("hedgerow: listening on " + url);
+        await(stopped);
+    }
+
+    /** A link that signs the administrator in; empty if the token in the file was revoked. */
+    private Optional<String> consoleLink(NodeFiles files, String url) {
+        try {
+            Principal administrator =
+                    node.get().orElseThrow().useCases().accessTokens().caller(files.readToken());
+            return Optional.of(
+                    "hedgerow: console at %s/#code=%s (once, within %d minutes)"
+                            .formatted(
+                                    url,
+                                    restContext.sessions().code(administrator),
+                                    BrowserSessions.codeValidity().toMinutes()));
+        } catch (HedgerowException e) {
+            LOG.log(Level.INFO, "no link to the console: {0}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Ends the process at once: to close the node would need the disk that has failed. */
+    private static void end(HedgerowException failure) {
+        String message =
+                "%s. This node ends, and the others of its cluster go on. Start it again; if its disk is full, it continues when there is room"
+                        .formatted(failure.getMessage());
+        LOG.log(Level.ERROR, message, failure);
+        System.err.println("hedgerow: " + message);
+        Runtime.getRuntime().halt(failure.failure().kind().exitCode());
+    }
+
+    private DynamoDbEndpoint open(
+            NodeConfiguration.DynamoDb requested,
+            Node started,
+            Optional<NodeTls> tls,
+            PrometheusMeterRegistry meters) {
+        return DynamoDbEndpoint.open(
+                new DynamoDbEndpoint.Settings(
+                        configuration.bind(), requested, tls.map(Function.identity())),
+                started.tables(),
+                started.useCases().tableKeys(),
+                world,
+                meters);
+    }
+
+    /** The home folder from the environment, as commands find it. */
+    private static Path home() {
+        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home", ".")));
+    }
+
+    private HttpServer.Settings settings(NodeFiles files, Optional<NodeTls> tls) {
+        return new HttpServer.Settings(
+                new InetSocketAddress(configuration.bind(), configuration.port()),
+                files.uploads(),
+                configuration.isLoopback() ? HttpServer.loopbackHosts() : Set.of(),
+                LIMITS,
+                tls.map(Function.identity()));
+    }
+
+    private Routes routes(PrometheusMeterRegistry meters) {
+        List<Route> rest = restContext.routes();
+        var routes = new ArrayList<Route>(rest);
+        routes.add(new McpRoute(rest, restContext::authenticate, Version.ofBuild(), world).route());
+        routes.addAll(
+                new StatusRoutes(this::checks, this::version, meters, world.random()).routes());
+        return new Routes(routes);
+    }
+
+    private List<Readiness.Check> checks() {
+        var checks = new ArrayList<Readiness.Check>();
+        checks.add(
+                restContext.isOpen()
+                        ? Readiness.Check.passed("started")
+                        : new Readiness.Check("started", false, "the node is starting"));
+        if (configuration.listening().dynamodb().isPresent()) {
+            checks.add(
+                    tables.get().isPresent()
+                            ? Readiness.Check.passed("dynamodb")
+                            : new Readiness.Check("dynamodb", false, "the port is not open yet"));
+        }
+        node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);
+        return checks;
+    }
+
+    private static Readiness.Check clusterCheck(Duration lag) {
+        return lag.compareTo(LAG_MAX) <= 0
+                ? Readiness.Check.passed("cluster")
+                : new Readiness.Check(
+                        "cluster",
+                        false,
+                        "reads wait for %d ms: the node reaches no leader, or is behind; see 'hedgerow cluster status' on another node"
+                                .formatted(lag.toMillis()));
+    }
+
+    private Version version() {
+        return new Version(Version.ofBuild(), Runtime.version().toString(), "RocksDB", startedAt);
+    }
+
+    /** Ends the process with exit code 0. Without it, a JVM that gets a signal exits with 143. */
+    private void stop(HttpServer httpServer, Node node, NodeFiles files, CountDownLatch stopped) {
+        try {
+            node.stepDown();
+            httpServer.close();
+            tables.get().ifPresent(DynamoDbEndpoint::close);
+            node.close();
+            files.withdraw();
+        } finally {
+            stopped.countDown();
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static void await(CountDownLatch stopped) {
+        try {
+            stopped.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The node was interrupted");
+        }
+    }
+}

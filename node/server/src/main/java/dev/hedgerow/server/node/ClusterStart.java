@@ -1,0 +1,78 @@
+package dev.hedgerow.server.node;
+
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Stores;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Makes a data folder the one of a cluster's node, before the node starts. */
+public final class ClusterStart {
+    private ClusterStart() {}
+
+    /**
+     * Makes a stopped node the first member of a new cluster. The caller holds the lock of the data
+     * folder.
+     *
+     * @return the address at which other nodes reach it
+     */
+    public static String found(NodeConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        try (Store store = Stores.open(data.resolve("store"), environment, StoreOptions.DEFAULT)) {
+            Identity identity = Identity.next(data, store, environment);
+            var setup =
+                    new ClusterSetup(
+                            data,
+                            identity.instance(),
+                            configuration.cluster().address(),
+                            environment);
+            setup.found(store);
+            return setup.address();
+        }
+    }
+
+    /**
+     * The cluster of a node, if it is a member of one.
+     *
+     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed
+     */
+    static Optional<Cluster> member(NodeConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        Optional<Cluster> cluster =
+                Cluster.of(data, environment, configuration.cluster().logBytes());
+        cluster.ifPresent(member ->
+                Identity.read(data)
+                        .filter(own -> !own.instance().equals(member.self()))
+                        .ifPresent(own -> {
+                            throw HedgerowException.of(
+                                    Failure.WRONG_STATE,
+                                    "The data folder %s is that of %s, but its folder 'cluster' is that of %s; restore the files of one node"
+                                            .formatted(data, own.instance(), member.self()));
+                        }));
+        return cluster;
+    }
+
+    /** Joins a cluster, if the configuration says so and this node is no member yet. */
+    public static void join(NodeConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        var join = configuration.cluster().join();
+        if (join.isEmpty() || ClusterSetup.isMember(data)) {
+            return;
+        }
+        if (!DurableFiles.names(data.resolve("store")).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The node in %s has own data, which it would lose; choose a new folder with --data"
+                            .formatted(data));
+        }
+        Identity identity = Identity.create(data, environment);
+        new ClusterSetup(data, identity.instance(), configuration.cluster().address(), environment)
+                .join(join.get().member(), join.get().token());
+    }
+}

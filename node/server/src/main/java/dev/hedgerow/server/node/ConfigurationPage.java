@@ -1,0 +1,56 @@
+package dev.hedgerow.server.node;
+
+/** Generates the reference of the configuration from the settings. */
+public final class ConfigurationPage {
+    private ConfigurationPage() {}
+
+    /** The content of {@code docs/configuration.md}. */
+    public static String markdown() {
+        var page =
+                new StringBuilder(
+                        """
+                        # Configuration of a node
+
+                        `hedgerow config reference` generates this page.
+
+                        A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
+                        the file `hedgerow.properties` of the working folder (`port = 7420`). `--config FILE` names another file.
+                        Flags override the environment, and the environment overrides the file. With an invalid setting the node does not
+                        start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
+
+                        | setting | default | values | description |
+                        |---|---|---|---|
+                        """);
+        for (NodeOption nodeOption : NodeOption.values()) {
+            page.append(
+                    "| `%s` | `%s` | %s | %s |%n"
+                            .formatted(
+                                    nodeOption.key(),
+                                    nodeOption.fallback(),
+                                    nodeOption.accepts(),
+                                    nodeOption.meaning()));
+        }
+        return page.append(
+                        """
+
+                        The launcher reads these variables:
+
+                        | variable | default | description |
+                        |---|---|---|
+                        | `JAVA_HOME` | found | The Java 25 installation. |
+                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the node, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. |
+                        | `HEDGEROW_JAVA_OPTS` | | More options for Java. |
+
+                        Commands read these variables:
+
+                        | variable | description |
+                        |---|---|
+                        | `HEDGEROW_URL` | The address of the node. Default: a node on this machine. |
+                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data folder of that node. |
+                        | `HEDGEROW_CA` | A PEM file with the authorities that the command trusts for TLS. Default: those of Java. Nodes on this machine need none. |
+                        | `HEDGEROW_GRAPH` | The graph that `.` stands for. Default: the graph of `hedgerow use`. |
+                        | `NO_COLOR` | Disables bold and faint text. |
+                        """)
+                .toString();
+    }
+}

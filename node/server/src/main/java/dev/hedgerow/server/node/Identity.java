@@ -1,0 +1,102 @@
+package dev.hedgerow.server.node;
+
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Tuple;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The identity of this node. It is in the file {@code identity} of the data folder, because all
+ * nodes of a cluster have the same store. The incarnation grows with each start.
+ *
+ * <p>The store has the identity of the node that created it. A data folder from a backup has no
+ * file, and its node continues as that one.
+ */
+record Identity(InstanceId instance, VolumeId volume, long incarnation) {
+    private static final Subspace NODE = new Subspace(21, "node");
+    private static final String FILE = "identity";
+
+    /** The identity for this start. */
+    static Identity next(Path data, Store store, Environment environment) {
+        Identity before = read(data).orElseGet(() -> ofStore(store, new Ids(environment)));
+        long time = store.time().toEpochMilli();
+        // two processes never have the same one, also if a backup was restored
+        var next =
+                new Identity(
+                        before.instance, before.volume, Math.max(time, before.incarnation + 1));
+        next.write(data);
+        return next;
+    }
+
+    /** The identity of a new node, which joins a cluster. */
+    static Identity create(Path data, Environment environment) {
+        return read(data)
+                .orElseGet(() -> {
+                    var ids = new Ids(environment);
+                    var identity = new Identity(ids.instance(), ids.volume(), 0);
+                    identity.write(data);
+                    return identity;
+                });
+    }
+
+    private static Identity ofStore(Store store, Ids ids) {
+        Key key = NODE.key("identity");
+        return store.transact(tx ->
+                tx.get(key)
+                        .map(entry -> decode(entry.tuple()))
+                        .orElseGet(() -> {
+                            var identity = new Identity(ids.instance(), ids.volume(), 0);
+                            tx.put(
+                                    key,
+                                    Tuple.of(
+                                            identity.instance.value(),
+                                            identity.volume.value(),
+                                            identity.incarnation));
+                            return identity;
+                        }));
+    }
+
+    private static Identity decode(Tuple row) {
+        return new Identity(
+                new InstanceId(row.string(0)), new VolumeId(row.string(1)), row.number(2));
+    }
+
+    /** The identity in a data folder; empty before the first start. */
+    static Optional<Identity> read(Path data) {
+        Path file = data.resolve(FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            String[] words = Files.readString(file).strip().split(" ", -1);
+            return Optional.of(
+                    new Identity(
+                            new InstanceId(words[0]),
+                            new VolumeId(words[1]),
+                            Long.parseLong(words[2])));
+        } catch (IOException | RuntimeException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+        }
+    }
+
+    private void write(Path data) {
+        DurableFiles.write(
+                data.resolve(FILE),
+                "%s %s %d\n"
+                        .formatted(instance, volume, incarnation)
+                        .getBytes(StandardCharsets.US_ASCII));
+    }
+}

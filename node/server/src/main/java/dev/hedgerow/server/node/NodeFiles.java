@@ -1,0 +1,257 @@
+package dev.hedgerow.server.node;
+
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.service.AccessTokens;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The small files of a node. While it runs, {@code node.json} in the data folder and in {@code
+ * .hedgerow/nodes} of the home folder contains its address, so that commands find it.
+ */
+public final class NodeFiles {
+    private static final Set<PosixFilePermission> OWNER =
+            PosixFilePermissions.fromString("rw-------");
+
+    /** All files and folders that a node creates in its data folder. */
+    private static final Set<String> OWN =
+            Set.of(
+                    "lock",
+                    "store",
+                    "volumes",
+                    "uploads",
+                    "logs",
+                    "libraries",
+                    "scratch",
+                    "token",
+                    "token.new",
+                    "node.json",
+                    "restored",
+                    "identity",
+                    "cluster");
+
+    private static final System.Logger LOG = System.getLogger(NodeFiles.class.getName());
+
+    private final Path data;
+    private final Path home;
+    private final List<Path> opened;
+
+    /**
+     * Creates the data folder if it does not exist. Only its owner can enter it, also if others
+     * could before. Unfinished uploads of a killed process are deleted, so the caller must hold the
+     * {@link #lock}.
+     *
+     * @param home the home folder of the user who runs the node, in which commands look for running
+     *     nodes
+     */
+    public NodeFiles(Path data, Path home) {
+        this.data = data;
+        this.home = home;
+        try {
+            DurableFiles.names(uploads())
+                    .forEach(name -> DurableFiles.delete(uploads().resolve(name)));
+            this.opened = closed();
+        } catch (HedgerowException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "The data folder %s cannot be used: %s; choose another with --data"
+                            .formatted(data, e.getMessage()));
+        }
+        checkStore();
+    }
+
+    /**
+     * Fails if the store was deleted. A node creates its volume after its store, so a folder with a
+     * volume is not new.
+     */
+    private void checkStore() {
+        Path store = data.resolve("store");
+        if (!DurableFiles.names(data.resolve("volumes")).isEmpty()
+                && DurableFiles.names(store).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "The folder %s is empty, but this node had data; restore a backup, or choose a new folder with --data"
+                            .formatted(store));
+        }
+    }
+
+    /**
+     * Locks a data folder, which is created if it does not exist. A new or empty folder becomes
+     * private first.
+     */
+    public static FolderLock lock(Path data) {
+        if (PrivateFolders.isEmpty(data)) {
+            var _ = isClosedNow(data);
+        }
+        return FolderLock.take(data);
+    }
+
+    /** Makes the folders private. Returns those that other users could enter. */
+    private List<Path> closed() {
+        var opened = new ArrayList<Path>();
+        // a folder with other files, such as /tmp, keeps its permissions
+        if (OWN.containsAll(DurableFiles.names(data)) && isClosedNow(data)) {
+            opened.add(data);
+        }
+        Stream.of("store", "volumes", "uploads", "logs", "libraries")
+                .map(data::resolve)
+                .filter(PrivateFolders::make)
+                .forEach(opened::add);
+        return opened;
+    }
+
+    /**
+     * Makes the data folder private. Returns whether other users could enter it. A mounted folder
+     * can belong to another user and stays unchanged: all secrets are in folders and files of the
+     * node's own user.
+     */
+    private static boolean isClosedNow(Path data) {
+        try {
+            return PrivateFolders.make(data);
+        } catch (HedgerowException e) {
+            if (Files.isDirectory(data)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The folders that other users could enter until this start. */
+    List<Path> opened() {
+        return opened;
+    }
+
+    /** Logs which folders other users could read until this start. */
+    public void reportOpened() {
+        for (Path folder : opened) {
+            LOG.log(
+                    Level.WARNING,
+                    "Other users of this machine could read {0} until now. It is closed to them."
+                            + " Replace tokens and access keys that they may have read.",
+                    folder);
+        }
+    }
+
+    public Path tokenFile() {
+        return data.resolve("token");
+    }
+
+    /** The administrator's token. */
+    public String readToken() {
+        try {
+            return Files.readString(tokenFile()).strip();
+        } catch (IOException e) {
+            throw failed(e, tokenFile());
+        }
+    }
+
+    /** The folder for the files of forms while they are read. */
+    public Path uploads() {
+        return data.resolve("uploads");
+    }
+
+    public Path logs() {
+        return data.resolve("logs");
+    }
+
+    /** The folder for unpacked native libraries, which later starts use too. */
+    public Path libraries() {
+        return data.resolve("libraries");
+    }
+
+    /**
+     * An empty folder for temporary files of this process. Files of earlier processes are deleted.
+     */
+    public Path emptiedScratch() {
+        Path scratch = data.resolve("scratch");
+        DurableFiles.delete(scratch);
+        var _ = PrivateFolders.make(scratch);
+        return scratch;
+    }
+
+    /**
+     * Writes the administrator's token at the first start, atomically. A store without valid
+     * tokens, for example a restored one, accepts the token of the file.
+     */
+    public void token(AccessTokens tokens) {
+        Path made = data.resolve("token.new");
+        try {
+            if (Files.exists(tokenFile())) {
+                if (!tokens.exist()) {
+                    tokens.admit(Files.readString(tokenFile()).strip());
+                }
+                return;
+            }
+            String token = tokens.issueAdministrator();
+            Files.deleteIfExists(made);
+            Files.createFile(made, PosixFilePermissions.asFileAttribute(OWNER));
+            Files.writeString(made, token + "\n", StandardOpenOption.SYNC);
+            Files.move(made, tokenFile(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failed(e, tokenFile());
+        }
+    }
+
+    /**
+     * Writes the files with the node's address.
+     *
+     * @param cluster the id of its cluster
+     * @param certificate the file with its certificate, so that commands trust it
+     */
+    public void announce(String url, Optional<String> cluster, Optional<Path> certificate) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("url", url);
+        fields.put("data", data.toString());
+        fields.put("pid", ProcessHandle.current().pid());
+        cluster.ifPresent(id -> fields.put("cluster", id));
+        certificate.ifPresent(file -> fields.put("certificate", file.toString()));
+        byte[] bytes =
+                JsonMapper.shared().writeValueAsString(fields).getBytes(StandardCharsets.UTF_8);
+        try {
+            Files.write(data.resolve("node.json"), bytes);
+            Files.createDirectories(inHome().resolveSibling(""));
+            Files.write(inHome(), bytes);
+        } catch (IOException e) {
+            throw failed(e, data.resolve("node.json"));
+        }
+    }
+
+    /** Deletes the files with the node's address. */
+    public void withdraw() {
+        try {
+            Files.deleteIfExists(data.resolve("node.json"));
+            Files.deleteIfExists(inHome());
+        } catch (IOException e) {
+            throw failed(e, data.resolve("node.json"));
+        }
+    }
+
+    private Path inHome() {
+        return home.resolve(".hedgerow/nodes").resolve(ProcessHandle.current().pid() + ".json");
+    }
+
+    private static HedgerowException failed(IOException e, Path file) {
+        return HedgerowException.causedBy(
+                e, Failure.INPUT_OUTPUT, "%s cannot be written".formatted(file));
+    }
+}

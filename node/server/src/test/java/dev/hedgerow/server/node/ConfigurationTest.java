@@ -1,0 +1,124 @@
+package dev.hedgerow.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConfigurationTest {
+    @TempDir Path folder;
+
+    @Test
+    void referenceIsWhatTheCodeSays() throws IOException {
+        Path checkedIn = Repository.file("docs/configuration.md");
+
+        assertThat(Files.readString(checkedIn))
+                .as("update it with: hedgerow config reference > docs/configuration.md")
+                .isEqualTo(ConfigurationPage.markdown());
+    }
+
+    @Test
+    void flagsOverrideTheEnvironmentWhichOverridesTheFile() throws IOException {
+        Path file = folder.resolve("node.properties");
+        Files.writeString(file, "port = 1\nworkers = 2\nlog-format = json\n");
+        var flags = List.of("--config", file.toString(), "--port", "3");
+        var environment =
+                Map.of(
+                        "HEDGEROW_PORT",
+                        "4",
+                        "HEDGEROW_WORKERS",
+                        "5",
+                        "HEDGEROW_RETENTION_DAYS",
+                        "30");
+
+        NodeConfiguration read = ConfigurationReader.read(flags, environment);
+
+        assertThat(read.port()).isEqualTo(3);
+        assertThat(read.workers()).isEqualTo(5);
+        assertThat(read.store().retention()).isEqualTo(Duration.ofDays(30));
+        assertThat(read.logging()).isEqualTo(new NodeConfiguration.LogOptions(true, "info"));
+        assertThat(ConfigurationReader.effective(flags, environment))
+                .extracting(ConfigurationReader.Effective::place)
+                .contains("--port", "HEDGEROW_WORKERS", file + ": log-format", "default");
+    }
+
+    @Test
+    void dynamoDbPortIsOffUnlessSaid() {
+        assertThat(read().listening().dynamodb()).isEmpty();
+        assertThat(read("--dynamodb-port", "8000").listening().dynamodb())
+                .contains(new NodeConfiguration.DynamoDb(8000, false));
+        assertThat(read("--dynamodb-port", "0", "--unsigned").listening().dynamodb())
+                .contains(new NodeConfiguration.DynamoDb(0, true));
+    }
+
+    @Test
+    void unsignedRequestsAreNeverTakenFromOtherMachines() {
+        for (String bind : List.of("0.0.0.0", "192.0.2.1", "::")) {
+            var refused =
+                    catchThrowableOfType(
+                            HedgerowException.class,
+                            () ->
+                                    read(
+                                            "--bind",
+                                            bind,
+                                            "--insecure",
+                                            "--dynamodb-port",
+                                            "0",
+                                            "--unsigned"));
+            assertThat(refused.failure()).isEqualTo(Failure.INVALID_CONFIGURATION);
+            assertThat(refused.violations())
+                    .singleElement()
+                    .asString()
+                    .contains("--unsigned", bind, "hedgerow key create");
+        }
+        var alone = catchThrowableOfType(HedgerowException.class, () -> read("--unsigned"));
+        assertThat(alone.violations())
+                .singleElement()
+                .asString()
+                .contains("add --dynamodb-port 8000");
+    }
+
+    private NodeConfiguration read(String... flags) {
+        return ConfigurationReader.read(List.of(flags), Map.of());
+    }
+
+    @Test
+    void unknownNameIsRefusedWithASuggestion() throws IOException {
+        Path file = folder.resolve("node.properties");
+        Files.writeString(file, "wokers = 2\n");
+        var flags =
+                List.of(
+                        "--config",
+                        file.toString(),
+                        "--prot",
+                        "1",
+                        "--log-format=jsn",
+                        "--zzz",
+                        "1");
+
+        var refused =
+                catchThrowableOfType(
+                        HedgerowException.class, () -> ConfigurationReader.read(flags, Map.of()));
+
+        assertThat(refused.failure()).isEqualTo(Failure.INVALID_CONFIGURATION);
+        assertThat(refused.violations())
+                .extracting(Object::toString)
+                .anySatisfy(message ->
+                        assertThat(message).contains("wokers", "did you mean `workers`?"))
+                .anySatisfy(
+                        message -> assertThat(message).contains("--prot", "did you mean `port`?"))
+                .anySatisfy(message -> assertThat(message).contains("jsn", "did you mean `json`?"))
+                .anySatisfy(message ->
+                        assertThat(message).contains("--zzz", "settings are data, bind"));
+    }
+}

@@ -1,0 +1,220 @@
+package dev.hedgerow.service;
+
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterMember;
+import dev.hedgerow.cluster.GroupStatus;
+import dev.hedgerow.cluster.JoinAnswer;
+import dev.hedgerow.cluster.JoinRequest;
+import dev.hedgerow.dynamodb.TableRanges;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.job.ReplaceInstance;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists and changes the members and the ranges of the node's cluster. */
+public final class ClusterUseCases {
+    private static final System.Logger LOG = System.getLogger(ClusterUseCases.class.getName());
+
+    private final ServiceDependencies serviceDependencies;
+    private final Authorizer authorizer;
+    private final ReplaceInstance replaceInstance;
+
+    ClusterUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            ReplaceInstance replaceInstance) {
+        this.serviceDependencies = serviceDependencies;
+        this.authorizer = authorizer;
+        this.replaceInstance = replaceInstance;
+    }
+
+    private Cluster cluster() {
+        return serviceDependencies
+                .cluster()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "This node runs alone; stop it, and make it a cluster with 'hedgerow cluster init'"));
+    }
+
+    /** The members of a cluster with its id. */
+    public record Members(String cluster, List<ClusterMember> members) {
+        public Members {
+            members = List.copyOf(members);
+        }
+    }
+
+    /** A join token, which is not shown again. */
+    public record CreatedToken(String token, Instant expires) {}
+
+    /**
+     * @throws HedgerowException WRONG_STATE if the node runs alone
+     */
+    public Members members(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.READ, "list the members of the cluster");
+        return new Members(cluster().id(), cluster().members());
+    }
+
+    /**
+     * A range of the store.
+     *
+     * @param content what was moved, for example {@code graph shop}; empty in the system group, and
+     *     after its deletion
+     */
+    public record Range(Store.Range stored, Optional<String> content) {}
+
+    /** The ranges in the order of their keys, and the groups that own them. */
+    public record Ranges(List<Range> ranges, List<GroupStatus> groups) {}
+
+    /** What moves to another group. */
+    public sealed interface Keys {
+        record OfGraph(String nameOrId) implements Keys {}
+
+        record OfTable(String name) implements Keys {}
+
+        /** The items of a table in one segment of a parallel scan. */
+        record OfSegment(String table, int segment, int segments) implements Keys {}
+
+        /** A range, by the text of its first key. */
+        record OfRange(String from) implements Keys {}
+    }
+
+    /**
+     * @throws HedgerowException WRONG_STATE if the node runs alone
+     */
+    public Ranges ranges(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.READ, "list the ranges of the cluster");
+        List<Store.Range> stored = store().ranges();
+        List<TableRanges> tables =
+                stored.size() == 1
+                        ? List.of()
+                        : store().transact(tx -> TableRanges.list(tx.snapshot()));
+        return new Ranges(
+                stored.stream()
+                        .map(range -> new Range(range, content(principal, range, tables)))
+                        .toList(),
+                cluster().groups());
+    }
+
+    private Store store() {
+        return serviceDependencies.store();
+    }
+
+    private Optional<String> content(
+            Principal principal, Store.Range range, List<TableRanges> tables) {
+        if (range.group() == 0) {
+            return Optional.empty();
+        }
+        Optional<String> table =
+                tables.stream()
+                        .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
+                        .map(each -> "table " + each.name())
+                        .findFirst();
+        return table.or(() ->
+                serviceDependencies
+                        .graphs()
+                        .startingAt(range.keys())
+                        .filter(graph -> graph.tenant().equals(principal.tenant()))
+                        .map(graph -> "graph " + graph.name()));
+    }
+
+    /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
+    public Ranges move(Principal principal, Keys keys, int group) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "move ranges");
+        var _ = cluster();
+        store().move(find(principal, keys), group);
+        LOG.log(Level.INFO, "{0} moved to group {1} by {2}", keys, group, principal.actor());
+        return ranges(principal);
+    }
+
+    private List<KeyRange> find(Principal principal, Keys keys) {
+        return switch (keys) {
+            case Keys.OfGraph(String graph) ->
+                    List.of(
+                            authorizer
+                                    .graph(principal, AccessLevel.ADMINISTER, "move ranges", graph)
+                                    .keys());
+            case Keys.OfTable(String table) -> table(table).all();
+            case Keys.OfSegment(String table, int segment, int segments) ->
+                    List.of(table(table).segment(segment, segments));
+            case Keys.OfRange(String from) -> List.of(range(from));
+        };
+    }
+
+    private TableRanges table(String name) {
+        return store().transact(tx -> TableRanges.of(tx, name));
+    }
+
+    private KeyRange range(String from) {
+        return store().ranges().stream()
+                .map(Store.Range::keys)
+                .filter(keys -> keys.from().toString().equals(from))
+                .findFirst()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "No range begins at %s; 'hedgerow cluster ranges' lists them"
+                                        .formatted(from)));
+    }
+
+    /** Creates a token with which one node can join the cluster. */
+    public CreatedToken createToken(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "let nodes join the cluster");
+        Instant now = serviceDependencies.environment().clock().instant();
+        String token = cluster().createToken();
+        LOG.log(Level.INFO, "join token created by {0}", principal.actor());
+        return new CreatedToken(token, now.plus(Cluster.TOKEN_VALID));
+    }
+
+    /** Gives a new node its certificate. The request proves itself with a join token. */
+    public JoinAnswer admit(JoinRequest request) {
+        JoinAnswer answer = cluster().admit(request);
+        LOG.log(Level.INFO, "{0} at {1} joins the cluster", request.node(), request.address());
+        return answer;
+    }
+
+    /** Makes another member the leader of a group. */
+    public Members transfer(Principal principal, int group, String node) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the leader");
+        return new Members(cluster().id(), cluster().transfer(group, new InstanceId(node)));
+    }
+
+    /** The checksum of a member's data at a timestamp. */
+    public record MemberChecksum(String node, CommitTimestamp at, Store.Checksum checksum) {}
+
+    /**
+     * Reads all data of a member.
+     *
+     * @param at the timestamp of an earlier checksum, to compare with it
+     */
+    public MemberChecksum checksum(Principal principal, String node, Optional<CommitTimestamp> at) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "verify the members");
+        CommitTimestamp read = at.orElseGet(cluster()::now);
+        return new MemberChecksum(node, read, cluster().checksum(new InstanceId(node), read));
+    }
+
+    /**
+     * Removes a member permanently, and starts the operation that moves its graphs.
+     *
+     * @throws HedgerowException WRONG_STATE if the members that run would be no majority
+     */
+    public Members remove(Principal principal, String node) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "remove nodes");
+        List<ClusterMember> left = cluster().remove(new InstanceId(node));
+        var _ =
+                replaceInstance.startForRemoved(
+                        new InstanceId(node), Origin.of(principal.actor(), principal.tenant()));
+        LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, principal.actor());
+        return new Members(cluster().id(), left);
+    }
+}

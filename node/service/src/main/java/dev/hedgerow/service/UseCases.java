@@ -1,0 +1,217 @@
+package dev.hedgerow.service;
+
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.dynamodb.Tables;
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.job.ApplySchema;
+import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.job.ReplaceInstance;
+import dev.hedgerow.service.job.UnfinishedChange;
+import dev.hedgerow.store.Store;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates and holds all use cases of a node. */
+public final class UseCases {
+    private final GraphUseCases graphs;
+    private final BranchUseCases branches;
+    private final SchemaUseCases schemas;
+    private final RowUseCases rows;
+    private final MergeUseCases merges;
+    private final ReviewUseCases reviews;
+    private final GraphQueryUseCases graphQueries;
+    private final CypherUseCases cypher;
+    private final ReleaseUseCases releases;
+    private final OperationUseCases operations;
+    private final FleetUseCases fleet;
+    private final AccessTokens access;
+    private final TokenUseCases tokens;
+    private final BackupUseCases backups;
+    private final TableKeys tableKeys;
+    private final KeyUseCases keys;
+    private final TableUseCases tables;
+    private final ClusterUseCases cluster;
+    private final RemoveGraph removeGraph;
+    private final ReplaceInstance replaceInstance;
+    private final ApplySchema applySchema;
+    private final ApplySchemaToGraphs applySchemaToGraphs;
+
+    private final Authorizer authorizer;
+
+    public UseCases(ServiceDependencies serviceDependencies, Quotas quotas) {
+        authorizer = new Authorizer(serviceDependencies.graphs());
+        var idempotentExecutor =
+                new IdempotentExecutor(
+                        serviceDependencies.store(), serviceDependencies.environment());
+        removeGraph = new RemoveGraph(serviceDependencies);
+        replaceInstance = ReplaceInstance.of(serviceDependencies);
+        var unfinished = new UnfinishedChange(serviceDependencies.operations());
+        applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
+        applySchemaToGraphs =
+                new ApplySchemaToGraphs(serviceDependencies.store(), serviceDependencies.graphs());
+        graphs =
+                new GraphUseCases(
+                        serviceDependencies, authorizer, idempotentExecutor, removeGraph, quotas);
+        schemas =
+                new SchemaUseCases(
+                        serviceDependencies,
+                        authorizer,
+                        idempotentExecutor,
+                        applySchema,
+                        applySchemaToGraphs,
+                        unfinished);
+        branches = new BranchUseCases(serviceDependencies, authorizer, idempotentExecutor, quotas);
+        rows = new RowUseCases(serviceDependencies, authorizer);
+        reviews = new ReviewUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        merges = new MergeUseCases(serviceDependencies, authorizer, reviews, branches);
+        graphQueries = new GraphQueryUseCases(serviceDependencies, authorizer, reviews);
+        cypher = new CypherUseCases(serviceDependencies, authorizer);
+        releases = new ReleaseUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        operations =
+                new OperationUseCases(
+                        serviceDependencies.operations(),
+                        authorizer,
+                        idempotentExecutor,
+                        removeGraph,
+                        applySchema,
+                        applySchemaToGraphs);
+        fleet = new FleetUseCases(serviceDependencies, authorizer, replaceInstance);
+        access = new AccessTokens(serviceDependencies.store(), serviceDependencies.environment());
+        tokens = new TokenUseCases(serviceDependencies, authorizer, idempotentExecutor, access);
+        backups = new BackupUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
+        keys = new KeyUseCases(serviceDependencies, authorizer, idempotentExecutor, tableKeys);
+        tables = new TableUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        cluster = new ClusterUseCases(serviceDependencies, authorizer, replaceInstance);
+    }
+
+    /** The operation types of the use cases, for the runner. */
+    public List<OperationType<?>> operationTypes() {
+        return List.of(removeGraph, applySchema, applySchemaToGraphs, replaceInstance);
+    }
+
+    /**
+     * Fails if the caller lacks the right for an action. Servers call it before they read a large
+     * body. The use case checks again.
+     *
+     * @param what the action, for the message: {@code create a graph}
+     * @throws dev.hedgerow.kernel.HedgerowException FORBIDDEN
+     */
+    public void checkRight(Principal principal, AccessLevel needed, String what) {
+        authorizer.check(principal, needed, what);
+    }
+
+    /** Creates, lists, renames and deletes graphs. */
+    public GraphUseCases graphs() {
+        return graphs;
+    }
+
+    public SchemaUseCases schemas() {
+        return schemas;
+    }
+
+    /** Branches and their history. */
+    public BranchUseCases branches() {
+        return branches;
+    }
+
+    /** Reads and writes rows. */
+    public RowUseCases rows() {
+        return rows;
+    }
+
+    public MergeUseCases merges() {
+        return merges;
+    }
+
+    /** Requests to merge a branch. */
+    public ReviewUseCases reviews() {
+        return reviews;
+    }
+
+    /** The queries that belong to graphs, and comparisons of their results. */
+    public GraphQueryUseCases graphQueries() {
+        return graphQueries;
+    }
+
+    public CypherUseCases cypher() {
+        return cypher;
+    }
+
+    /** Releases and their lock. */
+    public ReleaseUseCases releases() {
+        return releases;
+    }
+
+    public OperationUseCases operations() {
+        return operations;
+    }
+
+    public FleetUseCases fleet() {
+        return fleet;
+    }
+
+    /** Finds the holders of access tokens. */
+    public AccessTokens accessTokens() {
+        return access;
+    }
+
+    /** The DynamoDB API for holders of an access token. */
+    public TableUseCases tables() {
+        return tables;
+    }
+
+    /** Creates, lists and revokes access keys for tables. */
+    public KeyUseCases keys() {
+        return keys;
+    }
+
+    /** The keys that verify signatures. */
+    public TableKeys tableKeys() {
+        return tableKeys;
+    }
+
+    /** Backups of the store. */
+    public BackupUseCases backups() {
+        return backups;
+    }
+
+    /** Creates, lists and revokes access tokens. */
+    public TokenUseCases tokens() {
+        return tokens;
+    }
+
+    /** The members of the cluster. */
+    public ClusterUseCases cluster() {
+        return cluster;
+    }
+
+    /**
+     * The components that the use cases need.
+     *
+     * @param cluster empty if the node runs alone
+     */
+    public record ServiceDependencies(
+            Store store,
+            Graphs graphs,
+            Fleet fleet,
+            Operations operations,
+            Queries queries,
+            Tables tables,
+            Optional<Cluster> cluster,
+            Environment environment) {
+        /** Creates the dependencies. The use cases take the time from the store. */
+        public ServiceDependencies {
+            environment = environment.withTime(store::time);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.hedgerow.cluster;
+
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.raft.NodeCertificate;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The folder {@code cluster} in the data folder of a node. The settings are written last, so a
+ * folder without them is not used.
+ */
+final class ClusterFolder {
+    private static final String SETTINGS = "cluster.json";
+    private static final String KEY = "node.key";
+    private static final String CERTIFICATE = "node.pem";
+    private static final String AUTHORITY = "authority.pem";
+    private static final String FOR_CLIENTS = "clients.pem";
+    private static final String SECRET = "secret";
+    private static final String COPIED = "copied";
+    private static final String SOURCE = "source.json";
+    private static final String REPLACED = "replaced.json";
+
+    private final Path folder;
+
+    ClusterFolder(Path data) {
+        folder = data.resolve("cluster");
+    }
+
+    /** The folder of this node's log. */
+    Path log() {
+        return folder.resolve("log");
+    }
+
+    Optional<ClusterSettings> settings() {
+        return json(SETTINGS, ClusterSettings.class);
+    }
+
+    private <T> Optional<T> json(String name, Class<T> type) {
+        Path file = folder.resolve(name);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Json.read(read(name), type));
+        } catch (JacksonException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+        }
+    }
+
+    /**
+     * Writes all files.
+     *
+     * @param secret encrypts the key of the authority in the store
+     */
+    void write(ClusterSettings settings, NodeCertificate certificate, byte[] secret) {
+        DurableFiles.make(folder);
+        var _ = PrivateFolders.make(folder);
+        write(KEY, Pem.key(certificate.key()));
+        write(CERTIFICATE, Pem.certificate(certificate.certificate()));
+        write(AUTHORITY, Pem.certificate(certificate.authority()));
+        DurableFiles.write(folder.resolve(SECRET), secret);
+        DurableFiles.write(folder.resolve(SETTINGS), Json.write(settings));
+    }
+
+    NodeCertificate certificate() {
+        return new NodeCertificate(
+                Pem.key(text(KEY)),
+                Pem.certificate(text(CERTIFICATE)),
+                Pem.certificate(text(AUTHORITY)));
+    }
+
+    /** The file with certificate and key for the ports of clients. */
+    Path forClients() {
+        return folder.resolve(FOR_CLIENTS);
+    }
+
+    void write(ServerCertificate certificate) {
+        write(FOR_CLIENTS, certificate.pem());
+    }
+
+    byte[] secret() {
+        return read(SECRET);
+    }
+
+    /** Whether this node has a complete copy of the store. */
+    boolean isCopied() {
+        return Files.exists(folder.resolve(COPIED));
+    }
+
+    /** The member that gave the newest copy. */
+    Optional<StoreDownload.Source> source() {
+        return json(SOURCE, StoreDownload.Source.class);
+    }
+
+    void write(StoreDownload.Source source) {
+        DurableFiles.write(folder.resolve(SOURCE), Json.write(source));
+    }
+
+    /** What the store had before a copy began to replace it. */
+    Optional<StoreDownload.Replaced> replaced() {
+        return json(REPLACED, StoreDownload.Replaced.class);
+    }
+
+    void write(StoreDownload.Replaced replaced) {
+        DurableFiles.write(folder.resolve(REPLACED), Json.write(replaced));
+    }
+
+    void setCopied(boolean copied) {
+        if (copied) {
+            DurableFiles.make(folder);
+            var _ = PrivateFolders.make(folder);
+            DurableFiles.write(folder.resolve(COPIED), new byte[0]);
+        } else {
+            DurableFiles.delete(folder.resolve(COPIED));
+        }
+    }
+
+    private void write(String name, String text) {
+        DurableFiles.write(folder.resolve(name), text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private String text(String name) {
+        return new String(read(name), StandardCharsets.US_ASCII);
+    }
+
+    private byte[] read(String name) {
+        try {
+            return Files.readAllBytes(folder.resolve(name));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e, "file %s could not be read".formatted(folder.resolve(name)));
+        }
+    }
+}

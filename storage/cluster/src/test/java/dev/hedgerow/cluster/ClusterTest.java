@@ -1,0 +1,626 @@
+package dev.hedgerow.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.Task;
+import dev.hedgerow.raft.GroupMember;
+import dev.hedgerow.raft.LogListener;
+import dev.hedgerow.raft.RaftGroupOptions;
+import dev.hedgerow.raft.RatisLog;
+import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Stores;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Tuple;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes in one process that found and join a cluster. The REST server is a small one. */
+class ClusterTest {
+    private static final Subspace ROWS = new Subspace(100, "rows");
+    private static final String LOCAL = "127.0.0.1:0";
+
+    private final Environment environment = Environment.system();
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    @TempDir private Path folder;
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+    }
+
+    /** A running node with the part of REST that others join through. */
+    private record Member(Cluster cluster, Store store, URI url) {}
+
+    private Member start(Path data) throws IOException {
+        return start(data, StoreOptions.DEFAULT, 0);
+    }
+
+    private Member start(Path data, StoreOptions options, long logBytes) throws IOException {
+        Cluster cluster = Cluster.of(data, environment, logBytes).orElseThrow();
+        Store store = cluster.open(options);
+        open.push(store);
+        HttpServer http =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        // as if the cluster had no leader at first
+        var isElecting = new AtomicBoolean(true);
+        http.createContext(
+                "/v1/cluster/join",
+                exchange -> {
+                    byte[] answer;
+                    int status = 200;
+                    try {
+                        byte[] body = exchange.getRequestBody().readAllBytes();
+                        answer = Json.write(cluster.admit(Json.read(body, JoinRequest.class)));
+                    } catch (HedgerowException e) {
+                        status = 401;
+                        answer = Json.write(Map.of("detail", String.valueOf(e.getMessage())));
+                    }
+                    if (isElecting.getAndSet(false)) {
+                        status = 503;
+                    }
+                    exchange.sendResponseHeaders(status, answer.length);
+                    exchange.getResponseBody().write(answer);
+                    exchange.close();
+                });
+        http.start();
+        open.push(() -> http.stop(0));
+        return new Member(
+                cluster, store, URI.create("http://127.0.0.1:" + http.getAddress().getPort()));
+    }
+
+    private ClusterSetup setup(Path data) {
+        return new ClusterSetup(data, new Ids(environment).instance(), LOCAL, environment);
+    }
+
+    private void found(Path data) {
+        try (Store alone = Stores.open(data.resolve("store"), environment)) {
+            setup(data).found(alone);
+        }
+    }
+
+    private static void write(Store store, long... numbers) {
+        store.transact(tx -> {
+            LongStream.of(numbers).forEach(number -> tx.put(ROWS.key(number), Tuple.of(number)));
+            return numbers;
+        });
+    }
+
+    private static boolean has(Store store, long number) {
+        try (var now = store.snapshot()) {
+            return now.get(ROWS.key(number)).isPresent();
+        }
+    }
+
+    private static void assertFailure(ThrowingCallable call, Failure failure, String text) {
+        assertThatThrownBy(call)
+                .hasMessageContaining(text)
+                .isInstanceOfSatisfying(
+                        HedgerowException.class, e -> assertThat(e.failure()).isEqualTo(failure));
+    }
+
+    @Test
+    void nodeWithDataBecomesAClusterThatOthersJoinWithTokens() throws IOException {
+        Path first = folder.resolve("first");
+        try (Store alone = Stores.open(first.resolve("store"), environment)) {
+            write(alone, 1);
+        }
+        found(first);
+        assertFailure(() -> found(first), Failure.ALREADY_EXISTS, "member of a cluster");
+        Member founder = start(first);
+        assertThat(has(founder.store(), 1)).isTrue();
+
+        String token = founder.cluster().createToken();
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), token);
+        Member joined = start(second);
+        assertThat(has(joined.store(), 1)).isTrue();
+        write(joined.store(), 2);
+        assertThat(has(founder.store(), 2)).isTrue();
+
+        ClusterSetup third = setup(folder.resolve("third"));
+        assertFailure(
+                () -> third.join(founder.url(), token), Failure.UNAUTHENTICATED, "was used by");
+        // any member can admit a node
+        third.join(joined.url(), joined.cluster().createToken());
+        Member last = start(folder.resolve("third"));
+        assertThat(last.cluster().members()).hasSize(3).allMatch(ClusterMember::votes);
+        founder.cluster().stepDown();
+        write(founder.store(), 4);
+        assertThat(last.cluster().members())
+                .filteredOn(ClusterMember::leads)
+                .extracting(ClusterMember::node)
+                .isNotEmpty()
+                .doesNotContain(founder.cluster().self().value());
+        last.cluster().remove(joined.cluster().self());
+        assertThat(founder.cluster().members()).hasSize(2);
+        write(last.store(), 3);
+        assertThat(has(founder.store(), 3)).isTrue();
+    }
+
+    private Member join(Member member, String name) throws IOException {
+        setup(folder.resolve(name)).join(member.url(), member.cluster().createToken());
+        return start(folder.resolve(name));
+    }
+
+    /** Founds a cluster whose group 1 has the rows from 100. */
+    private Member foundWithTwoGroups() throws IOException {
+        found(folder.resolve("first"));
+        Member founder = start(folder.resolve("first"));
+        founder.store().move(List.of(new KeyRange(ROWS.key(100), ROWS.key(200))), 1);
+        return founder;
+    }
+
+    @Test
+    void membersJoinAndLeaveAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        write(founder.store(), 100);
+        Member second = join(founder, "second");
+        Member third = join(founder, "third");
+        assertThat(third.cluster().groups())
+                .hasSize(2)
+                .allSatisfy(group ->
+                        assertThat(group.replicas())
+                                .hasSize(3)
+                                .allMatch(replica -> replica.member().votes()));
+
+        third.cluster().remove(founder.cluster().self());
+        founder.store().close();
+        assertFailure(
+                () -> third.store().move(List.of(KeyRange.all(ROWS)), 2),
+                Failure.WRONG_STATE,
+                "two voting nodes");
+        // as if a leader had failed in the middle of this removal
+        third.cluster().transfer(0, third.cluster().self());
+        new ClusterRecords(third.store(), new byte[32], new Ids(environment))
+                .remove(second.cluster().self());
+        third.cluster().requests().reconcile();
+        second.store().close();
+        write(third.store(), 101);
+        third.store().close();
+        assertFailure(
+                () -> found(folder.resolve("third")), Failure.WRONG_STATE, "several Raft groups");
+
+        Member alone = start(folder.resolve("third"));
+        assertThat(has(alone.store(), 100) && has(alone.store(), 101)).isTrue();
+        assertThat(alone.cluster().groups())
+                .allSatisfy(group -> assertThat(group.replicas()).hasSize(1));
+    }
+
+    @Test
+    void replacementOfALostNodeVotesInAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        join(founder, "second");
+        Member lost = join(founder, "third");
+        lost.store().close();
+
+        Member replacement = join(founder, "fourth");
+        founder.cluster().remove(lost.cluster().self());
+
+        for (int group = 0; group < 2; group++) {
+            assertThat(members(founder, group)).hasSize(3).allMatch(GroupMember::isVoter);
+        }
+        founder.store().close();
+        write(replacement.store(), 1, 101);
+    }
+
+    @Test
+    @Timeout(60)
+    void learnerFollowsANewGroupWithoutAnotherCopy() throws IOException {
+        found(folder.resolve("first"));
+        Member founder = start(folder.resolve("first"));
+        Member learner = join(founder, "second");
+
+        founder.store().move(List.of(KeyRange.all(ROWS)), 1);
+        write(founder.store(), 1);
+        founder.cluster().requests().reconcile();
+
+        assertThat(has(learner.store(), 1)).isTrue();
+    }
+
+    private static List<GroupMember> members(Member member, int group) {
+        return member.cluster().requests().groups().log(group).members().all();
+    }
+
+    @Test
+    void copyOfTheStoreBringsTheMembersOfAllGroups() throws IOException {
+        Member founder = foundWithTwoGroups();
+        join(founder, "second");
+        join(founder, "third").store().close();
+        founder.store().move(List.of(new KeyRange(ROWS.key(200), ROWS.key(300))), 2);
+        join(founder, "fourth");
+        write(founder.store(), 1, 101, 201);
+
+        new ClusterFolder(folder.resolve("third")).setCopied(false);
+        Member third = start(folder.resolve("third"));
+        for (int group = 0; group < 3; group++) {
+            assertThat(members(third, group))
+                    .hasSize(4)
+                    .filteredOn(GroupMember::isVoter)
+                    .hasSize(3);
+        }
+    }
+
+    @Test
+    void K15_backupHasAllOfATransactionOrNothing() throws IOException {
+        Member founder = foundWithTwoGroups();
+        Member second = join(founder, "second");
+        write(founder.store(), 1, 101);
+        second.store().catchUp();
+        second.cluster()
+                .requests()
+                .groups()
+                .log(1)
+                .transport()
+                .serve(
+                        "raft-append",
+                        (_, _) -> {
+                            throw HedgerowException.of(Failure.UNAVAILABLE, "The entries are lost");
+                        });
+        write(founder.store(), 2, 102);
+        assertThat(has(second.store(), 2)).isTrue();
+
+        Backup backup = second.store().backup(folder.resolve("backup"));
+        Path restored = folder.resolve("restored");
+        Backups.restore(folder.resolve("backup"), restored.resolve("store"));
+        found(restored);
+        Member first = start(restored);
+        Store store = first.store();
+        assertThat(LongStream.of(1, 101, 2, 102).filter(row -> has(store, row)))
+                .containsExactly(1L, 101L);
+        assertThat(store.lastCommitted()).isGreaterThan(backup.stamp());
+        assertThat(store.ranges()).hasSize(1);
+        assertThat(has(join(first, "joins the restored one").store(), 101)).isTrue();
+    }
+
+    @Test
+    @Timeout(180)
+    void fiveMembersGoOnWithoutTheirLeaderAndAnotherOne() throws IOException {
+        Member founder = foundWithTwoGroups();
+        var others = new ArrayList<Member>();
+        for (int i = 0; i < 4; i++) {
+            others.add(join(founder, "member" + i));
+        }
+        write(founder.store(), 1, 101);
+        assertThat(founder.cluster().groups())
+                .hasSize(2)
+                .allSatisfy(group -> assertThat(group.replicas()).hasSize(5));
+        assertThat(founder.cluster().status().voters()).isEqualTo(5);
+
+        others.removeFirst().store().close();
+        founder.store().close();
+        write(others.getFirst().store(), 2, 102);
+
+        for (Member member : others) {
+            assertThat(LongStream.of(1, 101, 2, 102)).allMatch(row -> has(member.store(), row));
+        }
+    }
+
+    @Test
+    void storeThatIsOlderThanTheReplacedOneContinuesWithTheOwnLog() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        write(founder.store(), 1);
+        var _ = founder.store().backup(folder.resolve("older"));
+        write(founder.store(), 2);
+        founder.store().close();
+        DurableFiles.delete(first.resolve("store"));
+        var _ = Backups.restoreReplica(folder.resolve("older"), first.resolve("store"));
+
+        assertThat(has(start(first).store(), 2)).isTrue();
+    }
+
+    @Test
+    void tokenOfAnotherClusterIsRefused() throws IOException {
+        Path one = folder.resolve("one");
+        Path other = folder.resolve("other");
+        found(one);
+        found(other);
+        Member founder = start(one);
+        String foreign = start(other).cluster().createToken();
+        ClusterSetup joins = setup(folder.resolve("joins"));
+        assertFailure(
+                () -> joins.join(founder.url(), foreign), Failure.UNAUTHENTICATED, "is unknown");
+        assertFailure(
+                () -> joins.join(founder.url(), "hedgerow"),
+                Failure.INVALID_CONFIGURATION,
+                "not a join token");
+        assertThat(Files.exists(folder.resolve("joins"))).isFalse();
+    }
+
+    @Test
+    void nodeThatWasStoppedForTooLongGetsACopyOfTheStore() throws IOException {
+        var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first, options, 0);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Member stopped = start(second, options, 0);
+        write(stopped.store(), 1);
+        stopped.store().close();
+        long applied = Backups.logIndexesOfStore(second.resolve("store")).getFirst();
+        writeMoreThanTheLogKeeps(founder.store());
+        write(founder.store(), 2);
+        Member again = start(second, options, 0);
+        assertThat(has(again.store(), 1)).isTrue();
+        assertThat(has(again.store(), 2)).isTrue();
+        write(founder.store(), 3);
+        assertThat(has(again.store(), 3)).as("an entry after the copy").isTrue();
+        assertThat(Files.exists(second.resolve("scratch").resolve("store-image"))).isFalse();
+        assertThat(new ClusterFolder(second).replaced().orElseThrow().logIndexes().getFirst())
+                .as("a copy need not have the entries that the log still has")
+                .isBetween(1L, applied - 1);
+    }
+
+    @Test
+    void founderWithAnInterruptedCopyAsksTheMembersThatJoinedLater() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        Member second = join(founder, "second");
+        Member _ = join(founder, "third");
+        founder.store().close();
+        write(second.store(), 1);
+        new ClusterFolder(first).setCopied(false);
+
+        assertThat(has(start(first).store(), 1)).isTrue();
+    }
+
+    @Test
+    void copyThatIsOlderThanTheReplacedStoreIsRefused() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        // as after a crash in the middle of a copy from a member that is down now
+        new ClusterFolder(second).write(new StoreDownload.Replaced(List.of(0L, 900L)));
+
+        assertFailure(() -> start(second), Failure.UNAVAILABLE, "No member of the cluster gave");
+    }
+
+    @Test
+    @Timeout(180)
+    void founderThatIsTooFarBehindCopiesTheStoreOfALeaderThatNeedsItsVote() throws IOException {
+        var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
+        Path first = folder.resolve("first");
+        Path second = folder.resolve("second");
+        found(first);
+        Member founder = start(first, options, 0);
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Member leader = start(second, options, 0);
+        Member lost = join(founder, "third");
+        founder.cluster().transfer(0, leader.cluster().self());
+        founder.store().close();
+        writeMoreThanTheLogKeeps(leader.store());
+        write(leader.store(), 1);
+        lost.store().close();
+        leader.store().close();
+
+        Cluster again = Cluster.of(second, environment, 0).orElseThrow();
+        Task<Store> started = Task.call(environment.threads(), "second", () -> again.open(options));
+        Store copied = start(first, options, 0).store();
+        open.push(started.await());
+
+        assertThat(new ClusterFolder(first).source()).isPresent();
+        assertThat(has(copied, 1)).isTrue();
+    }
+
+    private static void writeMoreThanTheLogKeeps(Store store) {
+        var value = new byte[500_000];
+        for (int i = 0; i < 100; i++) {
+            int row = i;
+            store.transact(tx -> {
+                tx.put(ROWS.key("large", row), value);
+                return row;
+            });
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void runningNodeThatIsTooFarBehindEnds() throws IOException {
+        var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first, options, 0);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Cluster behind = start(second, options, 0).cluster();
+        var failure = new CompletableFuture<HedgerowException>();
+        behind.whenFailed(failure::complete);
+
+        behind.requests()
+                .log()
+                .transport()
+                .serve(
+                        "raft-append",
+                        (_, _) -> {
+                            throw HedgerowException.of(Failure.UNAVAILABLE, "The entries are lost");
+                        });
+        writeMoreThanTheLogKeeps(founder.store());
+
+        assertThat(failure)
+                .succeedsWithin(Duration.ofMinutes(1))
+                .asString()
+                .contains("its next start copies the store");
+    }
+
+    @Test
+    void expiredTokenIsRefused() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        var records = new ClusterRecords(founder.store(), new byte[32], new Ids(environment));
+        JoinToken expired =
+                records.createToken(
+                        new ClusterFolder(first).certificate().authority(), Duration.ofSeconds(-1));
+        Path second = folder.resolve("second");
+        assertFailure(
+                () -> setup(second).join(founder.url(), expired.text()),
+                Failure.UNAUTHENTICATED,
+                "has expired");
+        // nothing is left of the attempt
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        assertThat(start(second).cluster().members()).hasSize(2);
+    }
+
+    @Test
+    void secondNodeWithTheSameIdIsRefused() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        var same =
+                new ClusterSetup(
+                        folder.resolve("same"), founder.cluster().self(), LOCAL, environment);
+        assertFailure(
+                () -> same.join(founder.url(), founder.cluster().createToken()),
+                Failure.UNAUTHENTICATED,
+                "has a member " + founder.cluster().self());
+
+        Path copy = folder.resolve("copy");
+        copy(first.resolve("cluster"), copy.resolve("cluster"));
+        Cluster copied = Cluster.of(copy, environment).orElseThrow();
+        assertFailure(
+                () -> copied.open(StoreOptions.DEFAULT),
+                Failure.WRONG_STATE,
+                "is a copy of its data folder");
+        write(founder.store(), 1);
+        assertThat(has(founder.store(), 1)).isTrue();
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (String name : DurableFiles.names(from)) {
+            if (Files.isRegularFile(from.resolve(name))) {
+                Files.copy(from.resolve(name), to.resolve(name));
+            }
+        }
+    }
+
+    @Test
+    void portThatIsInUseIsNamed() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        String address = new ClusterFolder(first).settings().orElseThrow().address();
+        int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+        Cluster cluster = Cluster.of(first, environment).orElseThrow();
+        try (var _ = new ServerSocket(port)) {
+            assertFailure(
+                    () -> cluster.open(StoreOptions.DEFAULT),
+                    Failure.INVALID_CONFIGURATION,
+                    "Cannot listen on port " + port);
+        }
+        assertThat(start(first).cluster().members()).hasSize(1);
+    }
+
+    @Test
+    void nodeOfAnotherClusterIsNamed() throws IOException {
+        Path one = folder.resolve("one");
+        Path other = folder.resolve("other");
+        found(one);
+        found(other);
+        Member member = start(one);
+        ClusterSettings settings = new ClusterFolder(one).settings().orElseThrow();
+        var stranger = new Ids(environment).instance();
+        var addresses = Map.of(member.cluster().self(), settings.address(), stranger, LOCAL);
+        try (var log =
+                new RatisLog(
+                        new RaftGroupOptions(
+                                folder.resolve("log"),
+                                UUID.fromString(settings.cluster()),
+                                stranger,
+                                addresses,
+                                false,
+                                new ClusterFolder(other).certificate(),
+                                0),
+                        environment,
+                        LogListener.NONE)) {
+            assertFailure(
+                    () -> MemberRequests.secret(log.transport(), member.cluster().self()),
+                    Failure.UNAVAILABLE,
+                    "belongs to another cluster");
+        }
+    }
+
+    @Test
+    void nodeWhoseDiskIsFullContinuesToJoinLater() throws IOException {
+        Path first = folder.resolve("first");
+        found(first);
+        Member founder = start(first);
+        write(founder.store(), 1);
+        Path second = folder.resolve("second");
+        setup(second).join(founder.url(), founder.cluster().createToken());
+        Path scratch = Files.createFile(second.resolve("scratch"));
+        Cluster joined = Cluster.of(second, environment).orElseThrow();
+        assertFailure(
+                () -> joined.open(StoreOptions.DEFAULT),
+                Failure.INPUT_OUTPUT,
+                "it continues to join");
+        Files.delete(scratch);
+        assertThat(has(start(second).store(), 1)).isTrue();
+    }
+
+    @Test
+    void fullDiskIsReportedByTheCopy() throws IOException {
+        Path copy = Files.createDirectories(folder.resolve("copy"));
+        Files.createSymbolicLink(copy.resolve("a.sst"), Path.of("/dev/full"));
+        var content = new StoreCopies.Content(Map.of("a.sst", 3L));
+        PeerTransport source =
+                new PeerTransport() {
+                    @Override
+                    public void serve(String service, Handler handler) {
+                        throw new UnsupportedOperationException();
+                    }
+
+                    @Override
+                    public byte[] request(
+                            InstanceId node, String service, byte[] request, Duration timeout) {
+                        var kind = Json.read(request, StoreCopies.Request.class).kind();
+                        return kind == StoreCopies.Kind.CONTENT ? Json.write(content) : new byte[3];
+                    }
+                };
+        assertFailure(
+                () ->
+                        StoreCopies.fetch(
+                                source, new Ids(environment).instance(), copy, environment.clock()),
+                Failure.DISK_FULL,
+                "a.sst could not be written");
+    }
+}

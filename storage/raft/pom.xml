@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hedgerow</groupId>
+    <artifactId>hedgerow</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>raft</artifactId>
+  <properties>
+    <!-- only the optimising compiler uses the instructions of the processor for TLS -->
+    <test.compiler/>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500</artifactId></dependency>
+    <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500-cert</artifactId></dependency>
+    <!-- the classes of gRPC have these annotations, and the compiler warns without them -->
+    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

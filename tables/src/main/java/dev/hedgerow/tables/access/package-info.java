@@ -1,7 +1,0 @@
-/**
- * Runs reads and writes of items as transactions of the store, for a caller with its permissions.
- */
-@NullMarked
-package dev.hedgerow.tables.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Grammars of the expressions of the DynamoDB API. */
-@NullMarked
-package dev.hedgerow.tables.expression.parser;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What is stored for items: the item, its index entries, its stream records, and the capacity they
- * use.
- */
-@NullMarked
-package dev.hedgerow.tables.item;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Background work on tables: backfill, cleanup, expiry, restores and statistics. */
-@NullMarked
-package dev.hedgerow.tables.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Answers the operations of the API. */
-@NullMarked
-package dev.hedgerow.tables.operation;
-
-import org.jspecify.annotations.NullMarked;

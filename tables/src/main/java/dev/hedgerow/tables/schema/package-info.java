@@ -1,5 +1,0 @@
-/** What is stored about tables: schemas, indexes, settings, statistics and backups. */
-@NullMarked
-package dev.hedgerow.tables.schema;
-
-import org.jspecify.annotations.NullMarked;

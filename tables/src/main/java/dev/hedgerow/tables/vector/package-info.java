@@ -1,5 +1,0 @@
-/** Searches in vector indexes. A search is exact: it compares with every vector in its range. */
-@NullMarked
-package dev.hedgerow.tables.vector;
-
-import org.jspecify.annotations.NullMarked;

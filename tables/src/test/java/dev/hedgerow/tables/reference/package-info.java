@@ -1,7 +1,0 @@
-/**
- * A simple model of one table, written from the documentation, for the comparison with the product.
- */
-@NullMarked
-package dev.hedgerow.tables.reference;
-
-import org.jspecify.annotations.NullMarked;

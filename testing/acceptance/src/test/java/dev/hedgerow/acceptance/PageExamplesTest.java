@@ -1,0 +1,130 @@
+package dev.hedgerow.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagednode.PageExamples;
+import dev.hedgerow.packagednode.PageExamples.Example;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The examples of the README and of the pages in {@code docs} work as written: commands, requests
+ * with curl, and their output. Only ports and absolute folders are replaced.
+ *
+ * <p>{@code ReadmeTest} in {@code compatibility} runs the examples that need a DynamoDB client.
+ */
+@Timeout(300)
+final class PageExamplesTest {
+    private static final Path ROOT = Repository.root();
+    private static final Path FLIGHTS = PackagedNode.distribution().resolve("examples/flights");
+
+    @TempDir static Path folder;
+    private static PackagedNode node;
+
+    @BeforeAll
+    static void start() {
+        node =
+                new PackagedNode(
+                        PackagedNode.distribution(),
+                        folder.resolve("hedgerow-data"),
+                        AcceptanceFixture.ENVIRONMENT,
+                        List.of("--dynamodb-port", "0"));
+        node.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static List<Example> examples(String page) throws IOException {
+        String text =
+                Files.readString(ROOT.resolve(page))
+                        .replace("http://127.0.0.1:7420", node.url())
+                        .replace("/backups/", folder.resolve(page) + "/")
+                        .replace("/var/lib/", folder + "/");
+        return PageExamples.of(text).stream()
+                .filter(example -> !example.command().startsWith("hedgerow up "))
+                .filter(example -> !example.command().startsWith("hedgerow table "))
+                .toList();
+    }
+
+    @Test
+    void readmeWorksAsWritten() throws IOException {
+        for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
+            Files.copy(FLIGHTS.resolve(file), folder.resolve(file));
+        }
+        Files.writeString(
+                folder.resolve("bad.csv"),
+                """
+                iata,name,city,state,country,latitude,longitude
+                00M,Thigpen,Bay Springs,MS,USA,north,-89.2
+                ,Livingston Municipal,Livingston,TX,USA,30.7,-95.0
+                """);
+        List<Example> examples = examples("README.md");
+
+        assertThat(examples).filteredOn(example -> example.command().startsWith("curl")).hasSize(7);
+        assertThat(examples).hasSizeGreaterThan(25);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    /** The pages use the schema of the first one, and the files of the second one. */
+    @Test
+    void pagesForUsersWorkAsWritten() throws IOException {
+        String schemas = Files.readString(ROOT.resolve("docs/schema-language.md"));
+        String shop =
+                schemas.substring(
+                        schemas.indexOf("    // A shop."), schemas.indexOf("    hedgerow"));
+        Files.writeString(folder.resolve("shop.pg"), shop);
+        var examples = new ArrayList<Example>();
+        examples.addAll(examples("docs/schema-language.md"));
+        examples.add(new Example(0, "hedgerow graph delete shop --yes", ""));
+        examples.addAll(examples("docs/loading-files.md"));
+        examples.add(new Example(0, "hedgerow branch create shop draft", ""));
+        examples.addAll(examples("docs/cypher.md"));
+        examples.addAll(examples("docs/agents.md"));
+        examples.addAll(examples("docs/operating-a-node.md"));
+        examples.addAll(examples("docs/dynamodb-api.md"));
+
+        assertThat(examples).hasSizeGreaterThan(25);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    /** Bodies with a line end inside a text, other status codes and other output are problems. */
+    @Test
+    void wrongExampleIsAProblem() {
+        String page =
+                """
+                Text
+
+                    URL=%s
+                    curl -s $URL/readyz
+
+                    {"status":"ready",…}
+
+                    curl -s $URL/v1/nothing
+                    curl -s -H "Authorization: Bearer $HEDGEROW_TOKEN" $URL/v1/graphs -d '{"name": "a
+                      b"}'
+                    curl -s $URL/healthz
+
+                    {"status":"other"}
+
+                    $ hedgerow graph list --nothing
+                """
+                        .formatted(node.url());
+
+        assertThat(PageExamples.run(node, folder, PageExamples.of(page)))
+                .extracting(problem -> problem.substring(0, problem.indexOf(':')))
+                .containsExactly("line 8", "line 9", "line 11", "line 15");
+    }
+}

@@ -1,0 +1,187 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.Query;
+import dev.hedgerow.client.Row;
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagednode.PageExamples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three packaged nodes that form a cluster with the commands of the documentation. */
+@Timeout(400)
+class ReplicationTest {
+    private static final Environment ENVIRONMENT = Environment.system();
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Query COUNT = Query.of("MATCH (t:Town) RETURN count(*)");
+
+    @TempDir Path folder;
+    private PackagedCluster cluster;
+
+    @BeforeEach
+    void formCluster() {
+        cluster =
+                new PackagedCluster(
+                        PackagedNode.distribution(), folder, ENVIRONMENT, List.of("--tls"));
+        cluster.start();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private HedgerowClient client(int first) {
+        return cluster.client(first, PATIENCE);
+    }
+
+    private PackagedNode node(int number) {
+        return cluster.nodes().get(number);
+    }
+
+    private static void write(GraphClient graph, String town) {
+        graph.mutate("main", List.of(Row.upsert("Town", Map.of("code", town))), Optional.empty());
+    }
+
+    private static long count(GraphClient graph) {
+        return ((Number) graph.query(COUNT).rows().getFirst().getFirst()).longValue();
+    }
+
+    @Test
+    void K13_clusterGoesOnWithoutItsLeaderAndLosesNothing() throws IOException {
+        assertPageShowsWhatCommandsPrint();
+        for (int i = 0; i < 3; i++) {
+            var _ = client(i).graphs().create("towns" + i, "node Town { code: String @key }");
+            write(client((i + 1) % 3).graph("towns" + i), "before");
+        }
+        PackagedCommand.Result moved =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(node(1), "cluster", "move", "--graph", "towns0", "--group", "1");
+        assertThat(moved.out()).as(moved.err()).containsPattern("1 +graph towns0");
+        PackagedCommand.Result verified =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(node(1), "cluster", "verify");
+        assertThat(verified.out()).contains("All members have the same data");
+        assertCommandsListAndTransfer();
+        assertClientLeavesAStoppedNode();
+        int killed = cluster.leader(0);
+        String removed = cluster.id(killed);
+        node(killed).kill();
+        // each write goes to the killed node first
+        GraphClient towns = client(killed).graph("towns0");
+        for (int i = 0; i < 20; i++) {
+            write(towns, "after" + i);
+        }
+        int other = (killed + 1) % 3;
+        int last = (killed + 2) % 3;
+        assertThat(count(node(other).client(PATIENCE).graph("towns0"))).isEqualTo(21);
+        assertThat(count(node(last).client(PATIENCE).graph("towns0"))).isEqualTo(21);
+
+        PackagedCommand.Result refused =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(node(other), "cluster", "remove", cluster.id(last));
+        assertThat(refused.err()).contains("the cluster could not write");
+        assertThat(
+                        new PackagedCommand(PackagedNode.distribution(), folder)
+                                .run(node(other), "cluster", "remove", removed)
+                                .code())
+                .isZero();
+        assertReplacementSucceeds(last);
+        // its graphs belong to the others now, so each of them can be deleted
+        for (int i = 0; i < 3; i++) {
+            Operation deleted = client(other).graphs().delete("towns" + i);
+            assertThat(client(last).operations().watch(deleted.id(), _ -> {}).succeeded()).isTrue();
+        }
+        // a removed node does not come back
+        assertThatThrownBy(node(killed)::start)
+                .hasMessageContaining("was removed from the cluster");
+
+        int leader = cluster.leader(last);
+        node(leader).kill();
+        assertNodeWithoutAMajoritySaysSo(other + last - leader);
+    }
+
+    private void assertCommandsListAndTransfer() {
+        var command = new PackagedCommand(PackagedNode.distribution(), folder);
+        assertThat(command.run(node(2), "cluster", "nodes").out())
+                .contains(cluster.id(0), cluster.id(1), cluster.id(2));
+        PackagedCommand.Result transferred =
+                command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");
+        assertThat(transferred.code()).as(transferred.err()).isZero();
+        String address =
+                client(2).cluster().show().members().stream()
+                        .filter(member -> member.node().equals(cluster.id(1)))
+                        .findAny()
+                        .orElseThrow()
+                        .address();
+        assertThat(command.run(node(2), "cluster", "ranges").out())
+                .containsPattern("(?m)^1 +" + address);
+    }
+
+    private void assertClientLeavesAStoppedNode() {
+        GraphClient towns = client(2).graph("towns1");
+        assertThat(count(towns)).isEqualTo(1);
+        node(2).pause();
+        write(towns, "stopped");
+        node(2).resume();
+        assertThat(count(client(2).graph("towns1"))).isEqualTo(2);
+    }
+
+    private void assertReplacementSucceeds(int node) {
+        var operations = client(node).operations();
+        Operation newest =
+                operations
+                        .list(Optional.empty(), Optional.empty(), Optional.of(1), Optional.empty())
+                        .operations()
+                        .getFirst();
+        assertThat(newest.kind()).isEqualTo("replace-instance");
+        assertThat(operations.watch(newest.id(), _ -> {}).succeeded()).isTrue();
+    }
+
+    private void assertPageShowsWhatCommandsPrint() throws IOException {
+        String page =
+                Files.readString(Repository.file("docs/clusters.md"))
+                        .replace("https://10.0.0.1:7420", node(2).url());
+        Files.copy(
+                node(0).data().resolve("cluster/authority.pem"), folder.resolve("authority.pem"));
+        List<PageExamples.Example> examples =
+                PageExamples.of(page).stream()
+                        .filter(example ->
+                                example.command()
+                                        .matches("(?s)hedgerow cluster (token|status)|curl .*"))
+                        .toList();
+        assertThat(examples).hasSize(3);
+        assertThat(PageExamples.run(node(2), folder, examples)).isEmpty();
+    }
+
+    private void assertNodeWithoutAMajoritySaysSo(int number) {
+        ClientException refused =
+                catchThrowableOfType(
+                        ClientException.class,
+                        () -> node(number).client(Duration.ZERO).graphs().all());
+        assertThat(refused.code()).isEqualTo(Failure.NOT_READY.code());
+        assertThat(refused).hasMessageContaining("no leader");
+    }
+}

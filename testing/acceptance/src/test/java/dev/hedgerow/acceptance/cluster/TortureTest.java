@@ -1,0 +1,35 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.torture.Fault;
+import dev.hedgerow.torture.Torture;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The short version of {@code ./hedgerow torture}. */
+@Timeout(400)
+class TortureTest {
+    private static final Environment ENVIRONMENT = Environment.system();
+    private static final Duration TIME = Duration.ofSeconds(20);
+
+    /** The first fault is a leader that is stopped while it gets reads. */
+    @Test
+    void K3_K12_clientsSeeOneHistoryWhateverHappensToNodes(@TempDir Path folder) {
+        long seed = Seeds.next();
+        System.out.println("seed " + seed);
+        Torture.Result result =
+                new Torture(PackagedNode.distribution(), folder, ENVIRONMENT, System.out::println)
+                        .run(TIME, seed);
+        System.out.println(result);
+        assertThat(result.writes()).isPositive();
+        assertThat(result.reads()).isPositive();
+        assertThat(result.faults()).containsKey(Fault.STOP_LEADER);
+    }
+}

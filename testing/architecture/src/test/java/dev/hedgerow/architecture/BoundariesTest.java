@@ -1,0 +1,110 @@
+package dev.hedgerow.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.lang.annotation.Annotation;
+import java.time.Instant;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks which packages access the environment, and which module uses which library. */
+@AnalyzeClasses(
+        packages = "dev.hedgerow",
+        importOptions = {ImportOption.DoNotIncludeTests.class})
+final class BoundariesTest {
+    /** Separate programs, which do not run in the simulation. */
+    private static final String[] OUTSIDE = {
+        "dev.hedgerow.kernel..",
+        "dev.hedgerow.client..",
+        "dev.hedgerow.cli..",
+        "dev.hedgerow.bench..",
+        "dev.hedgerow.harness..",
+        "dev.hedgerow.simulation..",
+        "dev.hedgerow.torture.."
+    };
+
+    @ArchTest
+    static final ArchRule TIME_THREADS_AND_CHANCE_COME_FROM_THE_WORLD =
+            noClasses()
+                    .that(resideOutsideOfPackages(OUTSIDE))
+                    .should()
+                    .callMethod(Instant.class, "now")
+                    .orShould()
+                    .callMethod(System.class, "nanoTime")
+                    .orShould()
+                    .callMethod(System.class, "currentTimeMillis")
+                    .orShould()
+                    .callMethod(Thread.class, "sleep", long.class)
+                    .orShould()
+                    .callMethod(Thread.class, "ofVirtual")
+                    .orShould()
+                    .callMethod(Thread.class, "ofPlatform")
+                    .orShould()
+                    .callMethod(UUID.class, "randomUUID")
+                    .orShould()
+                    .callMethod(ThreadLocalRandom.class, "current")
+                    .orShould()
+                    .callConstructor(Random.class)
+                    .because(
+                            "the simulation runs a complete node from one seed; use kernel's Environment");
+
+    @ArchTest
+    static final ArchRule ROCKSDB_IS_KNOWN_TO_THE_STORE =
+            onlyIn("org.rocksdb..", "dev.hedgerow.store..", "dev.hedgerow.bench..");
+
+    @ArchTest
+    static final ArchRule RATIS_IS_KNOWN_TO_THE_REPLICATED_LOG =
+            onlyIn("org.apache.ratis..", "dev.hedgerow.raft..");
+
+    @ArchTest
+    static final ArchRule ANTLR_IS_KNOWN_TO_THE_CYPHER_PARSER =
+            onlyIn("org.antlr..", "dev.hedgerow.cypher.parser..");
+
+    @ArchTest
+    static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
+            onlyIn("org.eclipse.jetty..", "dev.hedgerow.server..");
+
+    @ArchTest
+    static final ArchRule NETTY_IS_KNOWN_TO_THE_DYNAMODB_PORT =
+            onlyIn("io.netty..", "dev.hedgerow.dynamodb.http..");
+
+    @ArchTest
+    static final ArchRule EVERY_PACKAGE_IS_NULL_MARKED =
+            classes()
+                    .should(
+                            new ArchCondition<JavaClass>("live in a @NullMarked package") {
+                                @Override
+                                public void check(JavaClass type, ConditionEvents events) {
+                                    boolean marked = isMarked(type, NullMarked.class);
+                                    events.add(
+                                            new SimpleConditionEvent(
+                                                    type,
+                                                    marked,
+                                                    type.getPackageName() + " is not marked"));
+                                }
+                            });
+
+    private static boolean isMarked(JavaClass type, Class<? extends Annotation> annotation) {
+        return type.getPackage().tryGetAnnotationOfType(annotation.getName()).isPresent();
+    }
+
+    private static ArchRule onlyIn(String library, String... modules) {
+        return noClasses()
+                .that(resideOutsideOfPackages(modules))
+                .should()
+                .dependOnClassesThat(resideInAPackage(library));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.hedgerow.architecture;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The module map: which modules can use each other. They use only root packages. */
+@AnalyzeClasses(
+        packages = "dev.hedgerow",
+        importOptions = {ImportOption.DoNotIncludeTests.class})
+final class ModulesTest {
+    private static final String ROOT = "dev.hedgerow.";
+
+    /** Each module with the modules that it can use. A new entry needs a good reason. */
+    private static final Map<String, Set<String>> MAY_USE =
+            Map.ofEntries(
+                    Map.entry("kernel", Set.of()),
+                    Map.entry("harness", Set.of()),
+                    Map.entry("consensus", Set.of("kernel")),
+                    Map.entry("store", Set.of("kernel", "consensus")),
+                    Map.entry("raft", Set.of("kernel", "consensus")),
+                    Map.entry("dynamodb", Set.of("kernel", "store", "operations")),
+                    Map.entry("files", Set.of("kernel")),
+                    Map.entry("operations", Set.of("kernel", "store")),
+                    Map.entry("fleet", Set.of("kernel", "store")),
+                    Map.entry("cluster", Set.of("kernel", "consensus", "store", "raft")),
+                    Map.entry("schema", Set.of("kernel", "store", "files")),
+                    Map.entry("imports", Set.of("kernel", "files", "schema")),
+                    Map.entry("graph", Set.of("kernel", "store", "files", "schema")),
+                    Map.entry("cypher", Set.of("kernel")),
+                    Map.entry("columns", Set.of("kernel", "files", "schema", "graph", "cypher")),
+                    Map.entry(
+                            "query",
+                            Set.of(
+                                    "kernel",
+                                    "store",
+                                    "files",
+                                    "schema",
+                                    "graph",
+                                    "operations",
+                                    "cypher",
+                                    "columns")),
+                    Map.entry(
+                            "service",
+                            Set.of(
+                                    "kernel",
+                                    "store",
+                                    "dynamodb",
+                                    "files",
+                                    "operations",
+                                    "fleet",
+                                    "cluster",
+                                    "schema",
+                                    "graph",
+                                    "query")),
+                    Map.entry(
+                            "server",
+                            Set.of(
+                                    "kernel",
+                                    "store",
+                                    "dynamodb",
+                                    "files",
+                                    "operations",
+                                    "fleet",
+                                    "cluster",
+                                    "schema",
+                                    "imports",
+                                    "graph",
+                                    "cypher",
+                                    "columns",
+                                    "query",
+                                    "service",
+                                    "api",
+                                    "console")),
+                    Map.entry("api", Set.of("kernel")),
+                    Map.entry("console", Set.of()),
+                    Map.entry("client", Set.of("kernel", "api")),
+                    Map.entry("packagednode", Set.of("kernel", "harness", "client", "api")),
+                    Map.entry("cli", Set.of("kernel", "api", "client", "schema", "imports")),
+                    Map.entry("testsupport", Set.of("kernel", "harness", "consensus", "store")),
+                    Map.entry("simulationruntime", Set.of("kernel")),
+                    Map.entry(
+                            "torture",
+                            Set.of("kernel", "api", "client", "packagednode", "simulation")),
+                    Map.entry(
+                            "simulation",
+                            Set.of(
+                                    "kernel",
+                                    "simulationruntime",
+                                    "consensus",
+                                    "store",
+                                    "files",
+                                    "schema",
+                                    "graph",
+                                    "operations",
+                                    "fleet",
+                                    "query")));
+
+    @ArchTest
+    static final ArchRule MODULES_USE_ONLY_WHAT_THEY_MAY_THROUGH_ITS_DOOR =
+            ArchRuleDefinition.classes()
+                    .should(
+                            new ArchCondition<JavaClass>(
+                                    "use only allowed modules, through their root packages") {
+                                @Override
+                                public void check(JavaClass type, ConditionEvents events) {
+                                    type.getDirectDependenciesFromSelf()
+                                            .forEach(use -> checkUse(use, events));
+                                }
+                            });
+
+    @ArchTest
+    static void everyModuleIsSeen(JavaClasses classes) {
+        Set<String> seen =
+                classes.stream()
+                        .map(type -> moduleOf(type.getPackageName()))
+                        .collect(Collectors.toSet());
+        if (!seen.containsAll(MAY_USE.keySet())) {
+            throw new AssertionError("modules seen: " + seen);
+        }
+    }
+
+    private static void checkUse(Dependency use, ConditionEvents events) {
+        String target = use.getTargetClass().getPackageName();
+        String user = moduleOf(use.getOriginClass().getPackageName());
+        String used = moduleOf(target);
+        boolean allowed =
+                used.isEmpty()
+                        || used.equals(user)
+                        || (MAY_USE.getOrDefault(user, Set.of()).contains(used)
+                                && target.equals(ROOT + used));
+        events.add(new SimpleConditionEvent(use, allowed, use.getDescription()));
+    }
+
+    private static String moduleOf(String packageName) {
+        return packageName.startsWith(ROOT) ? packageName.split("\\.", -1)[2] : "";
+    }
+}

@@ -1,0 +1,56 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hedgerow</groupId>
+    <artifactId>hedgerow</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>bench</artifactId>
+  <dependencies>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>raft</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId></dependency>
+    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>packaged-node</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- these are only for comparisons, so they are not in the distribution -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>baseline</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>duckdb_jdbc,ratis-grpc</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

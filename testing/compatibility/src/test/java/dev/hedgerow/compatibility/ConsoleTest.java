@@ -1,0 +1,218 @@
+package dev.hedgerow.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.testsupport.Mutant;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The console in a browser, with a packaged node, and the copies of its libraries. The build has
+ * installed what the scripts in {@code console} need. Without Node or Chromium, they are skipped.
+ */
+@Timeout(300)
+final class ConsoleTest {
+    private static final Path CONSOLE = Repository.file("node/console");
+    private static final Pattern LINK = Pattern.compile("console at (\\S+)");
+
+    private static final Pattern CONTROL = Pattern.compile("control: (kill|start) (\\d)");
+    private static final String PASSED = "all as expected\n";
+
+    @TempDir Path folder;
+
+    private static Path program(String... names) {
+        List<Path> found =
+                Stream.of(System.getenv("PATH").split(":", -1))
+                        .map(Path::of)
+                        .flatMap(place -> Stream.of(names).map(place::resolve))
+                        .filter(Files::isExecutable)
+                        .toList();
+        assumeTrue(!found.isEmpty(), () -> "There is no " + String.join(" or ", names));
+        return found.getFirst();
+    }
+
+    private static ProcessBuilder command(String... words) {
+        assumeTrue(Files.exists(CONSOLE.resolve("node_modules")), "npm has installed nothing");
+        return new ProcessBuilder(words).directory(CONSOLE.toFile()).redirectErrorStream(true);
+    }
+
+    private static String output(String... words) throws IOException, InterruptedException {
+        Process process = command(words).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    private static ProcessBuilder browser(String script) {
+        var builder = command(program("node").toString(), "src/test/browser/" + script);
+        builder.environment()
+                .put(
+                        "CHROMIUM",
+                        program("chromium", "chromium-browser", "google-chrome").toString());
+        return builder;
+    }
+
+    /**
+     * Runs a script on the first node, and kills and starts nodes when it asks. Returns its output.
+     */
+    private static String run(ProcessBuilder script, List<PackagedNode> nodes) throws IOException {
+        PackagedNode first = nodes.getFirst();
+        var link = LINK.matcher(first.logTail());
+        assertThat(link.find()).as(first.logTail()).isTrue();
+        script.environment()
+                .putAll(
+                        Map.of(
+                                "NODE_URL",
+                                first.url(),
+                                "NODE_TOKEN",
+                                first.token().orElseThrow(),
+                                "NODE_LINK",
+                                link.group(1)));
+        Process process = script.start();
+        var output = new StringBuilder();
+        try (var lines = process.inputReader(StandardCharsets.UTF_8);
+                var answers = process.getOutputStream()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                System.out.println(line);
+                output.append(line).append('\n');
+                var control = CONTROL.matcher(line);
+                if (control.matches()) {
+                    PackagedNode node = nodes.get(Integer.parseInt(control.group(2)));
+                    node.keepPort();
+                    if (control.group(1).equals("kill")) {
+                        node.kill();
+                    } else {
+                        node.start();
+                    }
+                    answers.write('\n');
+                    answers.flush();
+                }
+            }
+        } finally {
+            process.destroy();
+        }
+        return output.toString();
+    }
+
+    private String run(String script, Path distribution) throws IOException {
+        ProcessBuilder browser = browser(script);
+        try (var node =
+                new PackagedNode(distribution, folder.resolve("data"), Environment.system())) {
+            node.start();
+            return run(browser, List.of(node));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"console.js", "review.js"})
+    void consoleWorksInABrowser(String script) throws IOException {
+        assertThat(run(script, PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    void consoleOperatesAClusterAndOutlastsARestart() throws IOException {
+        ProcessBuilder browser = browser("cluster.js");
+        try (var cluster =
+                new PackagedCluster(PackagedNode.distribution(), folder, Environment.system())) {
+            cluster.start();
+            assertThat(run(browser, cluster.nodes())).endsWith(PASSED);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "console", matches = "speed")
+    void consoleKeepsItsBudgetsOfTime() throws IOException {
+        assertThat(run("speed.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    /** Each mutant with the step of the story that must fail. */
+    static Stream<Arguments> mutants() {
+        return Stream.of(
+                Arguments.of(
+                        new Mutant(
+                                "query.QueryExecutor",
+                                ": merged.base()",
+                                ": versions.merged(graph, merge, deadline).base()"),
+                        "commits of main are never shown as an effect"),
+                Arguments.of(
+                        new Mutant("server.rest.ReviewRoutes", "body.ifFrom()", "Optional.empty()"),
+                        "a commit that the reviewer has not seen"),
+                Arguments.of(
+                        new Mutant(
+                                "graph.merge.ThreeWayMerge",
+                                "Resolution.Theirs _ -> values.theirs()",
+                                "Resolution.Theirs _ -> values.ours()"),
+                        "keys decide about conflicts"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void mutantFitsTheSource(Mutant mutant) throws IOException {
+        assertThat(mutant.source()).contains(mutant.after());
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    @EnabledIfSystemProperty(named = "console", matches = "mutants")
+    void storyFailsWithAMutant(Mutant mutant, String step)
+            throws IOException, InterruptedException {
+        Path distribution = folder.resolve("distribution");
+        Path classes = Files.createDirectory(folder.resolve("classes"));
+        var _ = output("cp", "-R", PackagedNode.distribution().toString(), distribution.toString());
+        try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
+            String jars =
+                    files.map(Path::toString)
+                            .filter(name -> name.endsWith(".jar"))
+                            .collect(Collectors.joining(":"));
+            mutant.compile(jars + ":" + System.getProperty("java.class.path"), classes);
+        }
+        String jar =
+                distribution.resolve("lib/hedgerow-%s.jar".formatted(mutant.module())).toString();
+        var _ =
+                output(
+                        System.getProperty("java.home") + "/bin/jar",
+                        "uf",
+                        jar,
+                        "-C",
+                        classes.toString(),
+                        "dev");
+
+        assertThat(run("review.js", distribution)).contains("Error: " + step);
+    }
+
+    @Test
+    void sourcesHaveCorrectTypesAndTheFormatOfTheRepository()
+            throws IOException, InterruptedException {
+        assertThat(output(program("npm").toString(), "run", "check"))
+                .contains("All matched files use Prettier code style!");
+    }
+
+    /** Otherwise the build would bundle other libraries than the lock file names. */
+    @Test
+    void copiesOfLibrariesAreThoseThatTheLockFileNames() throws IOException, InterruptedException {
+        Path made = folder.resolve("vendor");
+        var _ = output(program("node").toString(), "vendor.js", made.toString());
+
+        assertThat(output("diff", "-r", "vendor", made.toString())).isEmpty();
+    }
+}

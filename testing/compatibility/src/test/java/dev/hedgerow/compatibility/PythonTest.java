@@ -1,0 +1,51 @@
+package dev.hedgerow.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * The tests of the Python client, with its wheel and a packaged node. The build has installed the
+ * wheel into {@code target/python}, or has written why it could not.
+ */
+@Timeout(300)
+final class PythonTest {
+    @Test
+    void pythonClientPassesItsTests() throws IOException, InterruptedException {
+        Path missing = Path.of("target/python-is-missing");
+        assumeFalse(Files.exists(missing), () -> read(missing));
+        var builder =
+                new ProcessBuilder(
+                                Path.of("target/python/bin/python").toAbsolutePath().toString(),
+                                "-B",
+                                "-m",
+                                "pytest",
+                                "-p",
+                                "no:cacheprovider",
+                                "--durations=5")
+                        .directory(Repository.file("clients/python").toFile())
+                        .redirectErrorStream(true);
+        builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
+
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+}
