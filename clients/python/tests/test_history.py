@@ -76,7 +76,7 @@ def test_release_pins_what_readers_see(shop: Graph) -> None:
 
 def test_operation_is_awaited(db: hedgerow.Client, shop: Graph) -> None:
     _set(shop, 1)
-    done = shop.materialize().wait(progress=True)
+    done = shop.warm().wait(progress=True)
 
     assert done.state == "succeeded"
     assert done.steps

@@ -310,9 +310,9 @@ class Graph:
         body = {"action": action, "branch": branch, **({"commit": commit} if commit else {})}
         return build(Release, self._post("release", body, key or new_key()))
 
-    def materialize(self, *, key: str | None = None) -> Operation:
+    def warm(self, *, key: str | None = None) -> Operation:
         """Reads the graph into memory, so that the first query does not have to."""
-        return operation_of(self._transport, self._post("materialize", None, key))
+        return operation_of(self._transport, self._post("warm", None, key))
 
     def apply_schema(
         self, schema: str | os.PathLike[str], *, at: str = "main", key: str | None = None

@@ -300,7 +300,7 @@ class CommandsTest {
     @Test
     void shellCanCompleteCommands() {
         assertThat(run("completion", "bash")).isZero();
-        assertThat(out()).contains("complete -F", "materialize", "--min-commit");
+        assertThat(out()).contains("complete -F", "warm", "--min-commit");
         node.forget();
         assertThat(run("completion", "zsh")).isZero();
         assertThat(out()).startsWith("autoload -U +X compinit").contains("bashcompinit");
@@ -375,7 +375,7 @@ class CommandsTest {
         node.answers(
                 "/v1/operations",
                 """
-                {"operations": [{"id": "op_1", "kind": "materialize", "state": "running",
+                {"operations": [{"id": "op_1", "kind": "warm", "state": "running",
                   "targets": [{"kind": "graph", "id": "gr_1", "mode": "shared", "name": "shop"},
                               {"kind": "volume", "id": "vo_1", "mode": "shared"}],
                   "steps": [{"name": "build", "state": "done"}, {"name": "swap", "state": "running"}],

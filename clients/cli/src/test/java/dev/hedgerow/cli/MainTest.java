@@ -43,7 +43,7 @@ class MainTest {
         assertThat(run()).isZero();
         assertThat(out())
                 .contains("Begin:", "demo ", "up ", "hedgerow import", "--output")
-                .contains("load", "materialize", "placement");
+                .contains("load", "warm", "placement");
         assertThat(err()).isEmpty();
     }
 
@@ -179,7 +179,7 @@ class MainTest {
     @Test
     void helpExplainsACommandAtAnyDepth() {
         assertThat(run("help")).isZero();
-        assertThat(out()).contains("Begin:", "materialize");
+        assertThat(out()).contains("Begin:", "warm");
         node.forget();
         assertThat(run("help", "query")).isZero();
         assertThat(out()).contains("hedgerow query", "--min-commit");

@@ -239,8 +239,8 @@ public final class GraphClient {
     }
 
     /** Reads the graph into memory, so that the first query does not have to. */
-    public Operation materialize() {
-        return transport.post(path("/materialize"), null, null, Operation.class);
+    public Operation warm() {
+        return transport.post(path("/warm"), null, null, Operation.class);
     }
 
     /** What readers of a branch see. */

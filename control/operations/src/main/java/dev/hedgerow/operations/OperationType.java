@@ -9,7 +9,7 @@ import java.util.List;
  * @param <Q> the request, a record that Jackson can write and read; it is stored as JSON
  */
 public interface OperationType<Q> {
-    /** The name under which operations of this type are stored, such as {@code materialize}. */
+    /** The name under which operations of this type are stored, such as {@code warm}. */
     String kind();
 
     /** Earlier names of the kind. Stored operations and schedules with such a name continue. */

@@ -43,7 +43,7 @@ class RecordTest {
         return new Operation(
                 ID,
                 new Operation.Work(
-                        "materialize",
+                        "warm",
                         3,
                         "{\"graph\":\"gr_1\"}",
                         List.of(new Operation.QueuePosition(Target.shared("graph", "gr_1"), 12)),

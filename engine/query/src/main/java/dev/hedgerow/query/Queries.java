@@ -28,7 +28,7 @@ import java.util.Optional;
 /** Runs Cypher on graphs. Results are as fresh as the store, unless a release is pinned. */
 public final class Queries {
     /** The operation that reads a graph into memory. */
-    public static final String MATERIALIZE = Materialize.KIND;
+    public static final String WARM = Warm.KIND;
 
     /** Scheduled operations of versions that had a database file for each graph. */
     private static final List<String> FORMER_KINDS =
@@ -41,7 +41,7 @@ public final class Queries {
     private final GraphVersions versions;
     private final MaterializationLocks locks;
     private final Releases releases;
-    private final Materialize materialize;
+    private final Warm warm;
     private final RunningQueries running;
     private final SlowQueryLog slow;
     private final QueryExecutor executor;
@@ -75,7 +75,7 @@ public final class Queries {
                         .orElseGet(() -> new GraphVersions(clock, settings.bytes()));
         this.locks = new MaterializationLocks(store, environment);
         this.releases = new Releases(store, versions, locks, clock);
-        this.materialize = new Materialize(graphs, releases, clock);
+        this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
         this.executor = new QueryExecutor(versions, releases, running, slow, settings, environment);
@@ -91,7 +91,7 @@ public final class Queries {
 
     /** The operations of this module; the runner needs them. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(materialize);
+        return List.of(warm);
     }
 
     /**
@@ -210,8 +210,8 @@ public final class Queries {
     }
 
     /** Reads a graph into memory, as a background operation. */
-    public OperationId materialize(GraphId graph, Origin origin) {
-        return operations.enqueue(materialize, new Materialize.Request(graph.value()), origin);
+    public OperationId warm(GraphId graph, Origin origin) {
+        return operations.enqueue(warm, new Warm.Request(graph.value()), origin);
     }
 
     /** Compares what readers of a branch see with its newest commit. */

@@ -4,7 +4,7 @@ package dev.hedgerow.service;
 public enum AccessLevel {
     /** Read and query. */
     READ,
-    /** Change graphs: create, write, branch, merge, load, materialize. */
+    /** Change graphs: create, write, branch, merge, load, warm. */
     WRITE,
     /** Change the node and its fleet, and delete graphs. */
     ADMINISTER;

@@ -188,7 +188,7 @@ public final class OperationUseCases {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
         if (schema.isPresent()) {
             authorizer.checkBranch(principal, action, schema.get().branch());
-        } else if (operation.kind().equals(Queries.MATERIALIZE)) {
+        } else if (operation.kind().equals(Queries.WARM)) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
         } else if (operation.kind().equals(applySchemaToGraphs.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);

@@ -93,10 +93,10 @@ public final class ReleaseUseCases {
     }
 
     /** Reads the newest commit of main into memory, as an operation. */
-    public OperationId materialize(Principal principal, String graph, Optional<String> key) {
-        Graph open = authorizer.branch(principal, "materialize", graph, Branch.MAIN);
+    public OperationId warm(Principal principal, String graph, Optional<String> key) {
+        Graph open = authorizer.branch(principal, "warm", graph, Branch.MAIN);
         Origin origin = Origin.of(principal.actor(), principal.tenant());
-        return queries.materialize(
+        return queries.warm(
                 open.id(), principal.own(key).map(origin::withIdempotencyKey).orElse(origin));
     }
 

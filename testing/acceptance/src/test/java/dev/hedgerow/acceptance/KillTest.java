@@ -67,7 +67,7 @@ class KillTest {
         System.out.println("K12 -Dseed=" + seed);
         node.start();
         Ledger ledger = Ledger.create(node);
-        materialized(ledger.graph().materialize());
+        warmed(ledger.graph().warm());
         for (int round = 0; round < ROUNDS; round++) {
             List<LedgerWriter> writers = killedWhileWriting(round);
             if (round % 5 == 4) {
@@ -91,14 +91,14 @@ class KillTest {
         List<LedgerWriter> writers = LedgerWriter.start(WRITERS, node, round);
         var ended = new AtomicBoolean();
         GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);
-        Thread materializing =
+        Thread warming =
                 AcceptanceFixture.ENVIRONMENT
                         .threads()
-                        .start("materialize", () -> materialize(graph, ended));
+                        .start("warm", () -> warm(graph, ended));
         AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(random.nextInt(20, 1500)));
         node.kill();
         ended.set(true);
-        materializing.join();
+        warming.join();
         for (LedgerWriter writer : writers) {
             writer.join();
             acknowledged.putAll(writer.acknowledged());
@@ -115,10 +115,10 @@ class KillTest {
     }
 
     /** Rebuilds repeatedly. A request that is refused because another one runs is repeated. */
-    private static void materialize(GraphClient graph, AtomicBoolean ended) {
+    private static void warm(GraphClient graph, AtomicBoolean ended) {
         while (!ended.get()) {
             try {
-                var _ = graph.materialize();
+                var _ = graph.warm();
             } catch (ClientException e) {
                 AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(20));
             }
@@ -170,7 +170,7 @@ class KillTest {
                 .hasToString("[[%d, %d]]".formatted(2 * entries, entries));
     }
 
-    private void materialized(Operation started) {
+    private void warmed(Operation started) {
         HedgerowClient client = node.client(Duration.ofSeconds(20));
         Operation ended = client.operations().watch(started.id(), _ -> {});
         assertThat(ended.succeeded()).as(ended.toString()).isTrue();
@@ -186,8 +186,8 @@ class KillTest {
                         .list(Optional.empty(), inFlight, Optional.of(100), Optional.empty())
                         .operations());
         System.out.println("K12: " + open.size() + " operations are taken up after the last kill");
-        open.forEach(this::materialized);
-        materialized(ledger.graph().materialize());
+        open.forEach(this::warmed);
+        warmed(ledger.graph().warm());
         cypherCatchesUp(ledger);
         assertThat(ledger.graph().release("main").freshness().state()).isEqualTo("fresh");
         node.terminate();

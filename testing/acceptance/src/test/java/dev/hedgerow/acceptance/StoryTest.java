@@ -85,7 +85,7 @@ class StoryTest {
     @Test
     void storyWithTheJavaClient() throws Exception {
         GraphClient graph = created();
-        materialized(graph.materialize());
+        warmed(graph.warm());
         theAnswersAreKnown(graph);
         theMergeIsSeen(graph);
         releaseFailsNoReader(graph);
@@ -132,7 +132,7 @@ class StoryTest {
         return Objects.requireNonNull(writeResult.counts().get(type)).inserted();
     }
 
-    private void materialized(Operation started) {
+    private void warmed(Operation started) {
         Operation ended = client.operations().watch(started.id(), _ -> {});
         assertThat(ended.succeeded()).as(ended.toString()).isTrue();
     }
@@ -245,7 +245,7 @@ class StoryTest {
         JsonNode loaded = json("load", "flights", "--node", airports, "--edge", routes);
         assertThat(loaded.at("/counts/Airport/inserted").asLong()).isEqualTo(3376);
         assertThat(loaded.at("/counts/Route/inserted").asLong()).isEqualTo(5366);
-        run(0, "materialize", "flights");
+        run(0, "warm", "flights");
         JsonNode busiest = json("query", "flights", BUSIEST);
         assertThat(busiest.at("/rows/0/0").asString()).isEqualTo("ATL");
         assertThat(busiest.at("/rows/0/1").asLong()).isEqualTo(829_034);

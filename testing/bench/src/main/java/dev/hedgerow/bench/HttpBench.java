@@ -55,7 +55,7 @@ final class HttpBench implements Benchmark {
         int rows = PEOPLE.count() + PEOPLE.edges();
         report.line("cold load of %,d rows: %.1f s, %.0f rows/s", rows, seconds, rows / seconds);
         begin = System.nanoTime();
-        String id = client.graph(GRAPH).materialize().id();
+        String id = client.graph(GRAPH).warm().id();
         Operation built = client.operations().watch(id, _ -> {});
         if (!built.succeeded()) {
             throw new IllegalStateException("not built: " + built);

@@ -86,7 +86,7 @@ final class ReviewBench implements Benchmark {
         var _ =
                 node.client()
                         .operations()
-                        .watch(node.client().graph(GRAPH).materialize().id(), _ -> {});
+                        .watch(node.client().graph(GRAPH).warm().id(), _ -> {});
     }
 
     private static void load(NodeProcess node, String branch, Path file) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code materialize} and {@code freshness}. */
+/** The commands {@code warm} and {@code freshness}. */
 @Command
 public final class FreshnessCommands {
     private final Session session;
@@ -24,11 +24,11 @@ public final class FreshnessCommands {
         this.session = session;
     }
 
-    @Command(name = "materialize", description = "Read a graph into memory before its first query")
-    int materialize(
+    @Command(name = "warm", description = "Read a graph into memory before its first query")
+    int warm(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Option(names = "--no-wait", description = "Only start it") boolean noWait) {
-        Operation started = session.node().graph(graphAddress.graph()).materialize();
+        Operation started = session.node().graph(graphAddress.graph()).warm();
         return noWait
                 ? session.answer(started, o -> session.print("Started %s".formatted(o.id())))
                 : OperationCommands.watch(session, started.id());

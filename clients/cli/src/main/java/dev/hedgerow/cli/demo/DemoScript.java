@@ -55,7 +55,7 @@ final class DemoScript {
         demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
         demoOutput.step("Load airports and routes as one commit", this::load);
         demoOutput.step(
-                "Read it into memory for Cypher, as a durable operation", this::materialize);
+                "Read it into memory for Cypher, as a durable operation", this::warm);
         demoOutput.step("Ask Cypher", this::ask);
         nodes.playHalfway(GRAPH);
         demoOutput.step(
@@ -125,8 +125,8 @@ final class DemoScript {
                         .formatted(CellFormat.counts(writeResult.counts()), writeResult.commit()));
     }
 
-    private void materialize() {
-        Operation done = watched(graph().materialize());
+    private void warm() {
+        Operation done = watched(graph().warm());
         Placement placement = node.fleet().placement(GRAPH);
         demoOutput.line("%s, %s".formatted(done.id(), done.state()));
         demoOutput.line("placed on volume %s, %s".formatted(placement.volume(), placement.state()));

@@ -26,7 +26,7 @@ public final class HelpOverview {
         sections.put("Rows", List.of("load", "mutate", "update", "export", "node", "find"));
         sections.put(
                 "Cypher",
-                List.of("query", "shell", "queries", "release", "freshness", "materialize"));
+                List.of("query", "shell", "queries", "release", "freshness", "warm"));
         sections.put("Agents", List.of("mcp"));
         sections.put("Tables", List.of("table", "key"));
         sections.put("Machines", List.of("operation", "instance", "volume", "placement"));

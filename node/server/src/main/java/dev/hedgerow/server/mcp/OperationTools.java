@@ -120,7 +120,7 @@ final class OperationTools {
     }
 
     private static ToolAnswer prepare(ToolCall call) {
-        Map<String, Object> operation = call.post(call.ofGraph("/materialize"), Map.of());
+        Map<String, Object> operation = call.post(call.ofGraph("/warm"), Map.of());
         var content = new LinkedHashMap<String, Object>();
         content.put("graph", call.text("graph"));
         content.put("operation", operation.get("id"));

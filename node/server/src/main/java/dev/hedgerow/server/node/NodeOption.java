@@ -62,7 +62,7 @@ public enum NodeOption {
             "workers",
             "4",
             "1 to 64",
-            "The number of operations that run at the same time, for example materializations."),
+            "The number of operations that run at the same time, for example schema changes."),
     QUERY_MEMORY(
             "query-memory",
             "40",

@@ -28,7 +28,7 @@ final class ReleaseRoutes {
         return List.of(
                 Route.get("/v1/graphs/{graph}/release", this::show),
                 Route.post("/v1/graphs/{graph}/release", this::change),
-                Route.post("/v1/graphs/{graph}/materialize", this::materialize));
+                Route.post("/v1/graphs/{graph}/warm", this::warm));
     }
 
     /**
@@ -75,14 +75,14 @@ final class ReleaseRoutes {
                                                 call.key(), LockRoutes.token(call)))));
     }
 
-    private Reply materialize(Call call) {
+    private Reply warm(Call call) {
         Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "materialize");
+                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "warm");
         OperationId operation =
                 restContext
                         .useCases()
                         .releases()
-                        .materialize(principal, RestContext.graph(call), call.key());
+                        .warm(principal, RestContext.graph(call), call.key());
         return Reply.json(
                 202,
                 OperationViews.seen(

@@ -754,11 +754,11 @@ paths:
       responses:
         "200": {description: The cancelled query, content: {application/json: {schema: {$ref: "#/components/schemas/RunningQuery"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/materialize:
+  /v1/graphs/{graph}/warm:
     parameters: [{$ref: "#/components/parameters/graph"}]
     post:
       tags: [cypher]
-      operationId: materialize
+      operationId: warm
       description: Reads the newest commit of main into memory before the first query.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
@@ -2111,7 +2111,7 @@ components:
       required: [id, kind, state, targets, steps, attempt, createdAt]
       properties:
         id: {type: string}
-        kind: {type: string, examples: [materialize]}
+        kind: {type: string, examples: [warm]}
         state: {enum: [waiting, ready, running, succeeded, failed, cancelled, expired]}
         lane: {enum: [interactive, normal, background]}
         targets: {type: array, items: {type: object, required: [kind, id, mode], properties: {kind: {type: string}, id: {type: string}, mode: {enum: [exclusive, shared]}, name: {type: string, description: "The name of the graph, while it exists"}}}}

@@ -152,7 +152,7 @@ class AccessTest {
                         "/v1/graphs/towns/branches",
                         "/v1/graphs/towns/rename",
                         "/v1/graphs/towns/schema/apply",
-                        "/v1/graphs/towns/materialize",
+                        "/v1/graphs/towns/warm",
                         "/v1/backup",
                         "/v1/tokens",
                         "/v1/keys",
@@ -195,7 +195,7 @@ class AccessTest {
         String agent = token(Map.of("name", "agent", "right", "write", "branches", "agent/"));
         String writer = token(Map.of("name", "writer", "right", "write"));
         server.towns("going");
-        String materialize = server.post("/v1/graphs/towns/materialize", Map.of()).text("id");
+        String warm = server.post("/v1/graphs/towns/warm", Map.of()).text("id");
         String remove = server.delete("/v1/graphs/going").text("id");
         String more = LiveServer.TOWNS + "node More { code: String @key }";
         String apply =
@@ -204,7 +204,7 @@ class AccessTest {
                         .at("/operation/id")
                         .asString();
 
-        assertThat(cancel(agent, materialize).code()).isEqualTo("forbidden");
+        assertThat(cancel(agent, warm).code()).isEqualTo("forbidden");
         assertThat(cancel(agent, apply).code()).isEqualTo("forbidden");
         assertThat(cancel(writer, remove).code()).isEqualTo("forbidden");
         assertThat(cancel(writer, apply).status()).isEqualTo(202);

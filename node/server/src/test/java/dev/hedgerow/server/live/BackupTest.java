@@ -27,7 +27,7 @@ class BackupTest {
         try (var server = new LiveServer(folder.resolve("first"))) {
             server.towns("towns");
             server.towns("plain");
-            server.materialized("towns");
+            server.warmed("towns");
             secret = server.post("/v1/tokens", Map.of("name", "agent")).text("token");
             head = server.get("/v1/graphs/towns").text("commit");
             var made = server.post("/v1/backup", Map.of("folder", copy.toString()));

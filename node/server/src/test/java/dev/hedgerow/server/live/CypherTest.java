@@ -53,7 +53,7 @@ class CypherTest {
                         "b",
                         "data",
                         Map.of("at", "2026-01-31T12:00:00Z", "total", "12.50")));
-        server.materialized("g");
+        server.warmed("g");
     }
 
     @AfterAll

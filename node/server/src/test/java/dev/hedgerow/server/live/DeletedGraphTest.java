@@ -124,7 +124,7 @@ class DeletedGraphTest {
     void renamedGraphIsTheSameUnderItsNewNameOnly() throws IOException {
         try (var server = new LiveServer(folder)) {
             String id = server.towns("before");
-            server.materialized("before");
+            server.warmed("before");
             server.towns("taken");
 
             var taken = server.post("/v1/graphs/before/rename", Map.of("name", "taken"));

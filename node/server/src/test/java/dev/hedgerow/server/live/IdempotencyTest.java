@@ -32,8 +32,8 @@ class IdempotencyTest {
         server.post("/v1/graphs/towns/branches", Map.of("name", "new"));
         var row = Map.of("type", "Town", "data", Map.of("code", "N"));
         server.post("/v1/graphs/towns/mutate", Map.of("on", "new", "ops", List.of(row)));
-        server.materialized("towns");
-        server.materialized("towns");
+        server.warmed("towns");
+        server.warmed("towns");
         server.post("/v1/graphs/towns/release", Map.of("action", "promote"));
         server.post("/v1/graphs/towns/mutate", ops("O"));
         server.post("/v1/graphs/towns/release", Map.of("action", "promote"));
@@ -100,8 +100,8 @@ class IdempotencyTest {
         tables(writes);
         server.towns("spare");
         writes.put(
-                graph + "/materialize",
-                new Write(towns + "/materialize", "", "/v1/graphs/spare/materialize", ""));
+                graph + "/warm",
+                new Write(towns + "/warm", "", "/v1/graphs/spare/warm", ""));
         put(
                 writes,
                 graph + "/release",

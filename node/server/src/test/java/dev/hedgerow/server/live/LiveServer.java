@@ -328,9 +328,9 @@ final class LiveServer implements AutoCloseable {
         throw new IllegalStateException(operation + " does not end");
     }
 
-    /** Materializes the graph. */
-    void materialized(String graph) {
-        Answer begun = ask(token, "POST", "/v1/graphs/" + graph + "/materialize", null);
+    /** Warms the graph. */
+    void warmed(String graph) {
+        Answer begun = ask(token, "POST", "/v1/graphs/" + graph + "/warm", null);
         JsonNode ended = ended(begun.text("id"));
         if (!ended.get("state").asString().equals("succeeded")) {
             throw new IllegalStateException(ended.toString());

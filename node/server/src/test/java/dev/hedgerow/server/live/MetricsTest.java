@@ -71,7 +71,7 @@ class MetricsTest {
         try (var server = new LiveServer(folder)) {
             server.towns("served");
             server.towns("plain");
-            server.materialized("served");
+            server.warmed("served");
         }
         try (var server = new LiveServer(folder)) {
             var counted = metrics(server, "hedgerow_graphs{state=\"fresh\"} 2.0");

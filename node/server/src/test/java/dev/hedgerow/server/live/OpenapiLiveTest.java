@@ -339,7 +339,7 @@ class OpenapiLiveTest {
         private void queries() {
             String graph = "/v1/graphs/tour";
             for (int i = 0; i < 2; i++) {
-                var begun = recorded("materialize", server.post(graph + "/materialize", ""));
+                var begun = recorded("warm", server.post(graph + "/warm", ""));
                 String operation = begun.text("id");
                 recorded("watchOperation", server.get("/v1/operations/" + operation + "/events"));
                 server.ended(operation);

@@ -55,7 +55,7 @@ final class Requests {
         bodies.put(graph + "/schema/apply", Map.of("schema", more, "on", "agent/one"));
         bodies.put("POST /v1/schema/plan", Map.of("graphs", "*", "schema", more));
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
-        bodies.put(graph + "/materialize", "");
+        bodies.put(graph + "/warm", "");
         bodies.put(graph + "/lock", Map.of("holder", "test"));
         bodies.put(graph + "/release", Map.of("action", "promote", "branch", "agent/one"));
         bodies.put("POST /v1/backup", Map.of("folder", "/nowhere/to/be/written"));

@@ -263,7 +263,7 @@ class ReviewTest {
                 var body = http.send(request, BodyHandlers.ofInputStream()).body()) {
             var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             // the stream begins with a comment or operations, and then waits
-            server.post(TOWNS + "/materialize", "");
+            server.post(TOWNS + "/warm", "");
             while (!lines.readLine().startsWith("event: operation")) {}
 
             write("agent/x", "c", 1);

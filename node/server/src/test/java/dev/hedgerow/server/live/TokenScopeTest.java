@@ -40,8 +40,8 @@ class TokenScopeTest {
             server.post(branches, Map.of("name", "agent/one"));
             server.post(branches, Map.of("name", "other"));
         }
-        server.materialized("open");
-        var begun = server.post("/v1/graphs/secret/materialize", Map.of());
+        server.warmed("open");
+        var begun = server.post("/v1/graphs/secret/warm", Map.of());
         secretOperation = begun.text("id");
         server.ended(secretOperation);
         agent = token(Map.of("name", "agent", "right", "administer", "graphs", List.of("open")));
@@ -171,7 +171,7 @@ class TokenScopeTest {
                 line = lines.readLine();
             }
 
-            assertThat(seen).contains("event: operation", "materialize");
+            assertThat(seen).contains("event: operation", "warm");
             assertThat(seen).doesNotContain(secretGraph, secretOperation);
         }
     }
@@ -219,7 +219,7 @@ class TokenScopeTest {
                 .isEqualTo("forbidden");
         assertThat(server.ask(writer, "DELETE", graph + "/branches/other", null).code())
                 .isEqualTo("forbidden");
-        assertThat(server.ask(writer, "POST", graph + "/materialize", Map.of()).code())
+        assertThat(server.ask(writer, "POST", graph + "/warm", Map.of()).code())
                 .isEqualTo("forbidden");
     }
 

@@ -40,7 +40,7 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
     public List<Target> targets(Request request) {
         return List.of(
                 Target.exclusive("graph", request.graph()),
-                Target.exclusive("materialization", request.graph()));
+                Target.exclusive("memory", request.graph()));
     }
 
     /** The files of the graph are on one node. */

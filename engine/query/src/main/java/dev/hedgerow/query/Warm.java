@@ -16,8 +16,8 @@ import java.util.List;
  * Background operation that reads a graph into memory and checks it, so that the first query does
  * not wait. Readers see no difference.
  */
-final class Materialize implements OperationType<Materialize.Request> {
-    static final String KIND = "materialize";
+final class Warm implements OperationType<Warm.Request> {
+    static final String KIND = "warm";
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
@@ -25,7 +25,7 @@ final class Materialize implements OperationType<Materialize.Request> {
     private final Releases releases;
     private final Clock clock;
 
-    Materialize(Graphs graphs, Releases releases, Clock clock) {
+    Warm(Graphs graphs, Releases releases, Clock clock) {
         this.graphs = graphs;
         this.releases = releases;
         this.clock = clock;
@@ -38,7 +38,7 @@ final class Materialize implements OperationType<Materialize.Request> {
     record Result(String commit, long rows, long bytes) {}
 
     static Target target(GraphId graph) {
-        return Target.exclusive("materialization", graph.value());
+        return Target.exclusive("memory", graph.value());
     }
 
     @Override
