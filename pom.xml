@@ -11,6 +11,7 @@
     <module>kernel</module>
     <module>testing/harness</module>
     <module>storage/consensus</module>
+    <module>storage/disk</module>
     <module>storage/store</module>
     <module>storage/raft</module>
     <module>storage/cluster</module>
@@ -140,6 +141,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><version>${project.version}</version></dependency>

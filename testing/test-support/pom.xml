@@ -15,5 +15,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>disk</artifactId></dependency>
   </dependencies>
 </project>

@@ -117,8 +117,8 @@ public final class Tables implements RequestHandler {
      * @param operations stores background work; a runner with {@link #operationTypes} executes it
      */
     public Tables(
-            Store store, Operations operations, ReadBarrier readBarrier, Environment environment) {
-        this(store, operations, readBarrier, environment, List.of());
+            Store store, Operations operations,  Environment environment) {
+        this(store, operations,  environment, List.of());
     }
 
     /**
@@ -128,7 +128,7 @@ public final class Tables implements RequestHandler {
     public Tables(
             Store store,
             Operations operations,
-            ReadBarrier readBarrier,
+            
             Environment machine,
             List<SystemTable> shown) {
         Environment environment = machine.withTime(store::time);
@@ -138,7 +138,7 @@ public final class Tables implements RequestHandler {
         var expressions = new Expressions();
         var tableSources =
                 new TableResolver.TableSources(rows, new TableSchemaCache(store, rows), system);
-        readExecutor = new ReadExecutor(store, tableSources, readBarrier, environment);
+        readExecutor = new ReadExecutor(store, tableSources);
         var writeExecutor = new WriteExecutor(store, tableSources);
         items = new SingleItems(readExecutor, writeExecutor, expressions);
         queries = new Queries(readExecutor, expressions);
@@ -228,8 +228,7 @@ public final class Tables implements RequestHandler {
 
     @Override
     public boolean canRunNonBlocking(String operation) {
-        return readExecutor.isLocalOnly()
-                && ApiAction.operation(operation).filter(ApiAction::canRunNonBlocking).isPresent();
+        return  ApiAction.operation(operation).filter(ApiAction::canRunNonBlocking).isPresent();
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -34,7 +34,7 @@ final class SystemTableTest {
             new Tables(
                     store,
                     new Operations(store, environment),
-                    ReadBarrier.NONE,
+                    
                     environment,
                     List.of(ships));
 

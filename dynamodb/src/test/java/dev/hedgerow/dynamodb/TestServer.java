@@ -5,7 +5,7 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.io.IOException;
@@ -96,7 +96,7 @@ final class TestServer implements AutoCloseable {
     TestServer(Access access, PortLimits limits) {
         store = TestStores.open(disk, environment);
         var operations = new Operations(store, environment);
-        tables = new Tables(store, operations, ReadBarrier.NONE, environment);
+        tables = new Tables(store, operations,  environment);
         runner = new OperationsRunner(operations, tables.operationTypes(), 2, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -45,8 +45,6 @@ public final class Fleet implements AutoCloseable {
     /** After this time, the graphs of a lost instance move to others. */
     public static final Duration MOVED_AFTER = Duration.ofMinutes(5);
 
-    /** Graphs that are read at a time. */
-    private static final int GRAPHS = 200;
 
     private final Store store;
     private final Environment environment;
@@ -349,36 +347,7 @@ public final class Fleet implements AutoCloseable {
                 tx.snapshot(), placementAllocator.advance(tx, graph, to));
     }
 
-    /**
-     * Activates the graphs of a volume that have reserved disk space. Earlier versions activated a
-     * graph when it was queried for the first time; now its content is in the store.
-     */
-    public void activateReserved(VolumeId id) {
-        Optional<Page.Request> request = Optional.of(Page.Request.first(GRAPHS));
-        while (request.isPresent()) {
-            Page<Placement> page = graphsOn(id, request.get());
-            page.items().stream()
-                    .filter(each -> each.state().promised())
-                    .forEach(each -> activate(each.graph()));
-            request = page.next().map(next -> new Page.Request(GRAPHS, Optional.of(next)));
-        }
-    }
 
-    private void activate(GraphId graph) {
-        var _ =
-                store.transact(tx -> {
-                    // it can be deleted meanwhile
-                    boolean reserved =
-                            placement(tx, graph)
-                                    .filter(each -> each.state().promised())
-                                    .isPresent();
-                    if (reserved) {
-                        var _ = advance(tx, graph, PlacementState.CREATING);
-                        var _ = advance(tx, graph, PlacementState.ACTIVE);
-                    }
-                    return reserved;
-                });
-    }
 
     /**
      * The volume of a graph, and the address of its instance.

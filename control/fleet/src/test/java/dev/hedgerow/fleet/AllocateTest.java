@@ -65,15 +65,6 @@ class AllocateTest {
                 new FleetFailpoints(at(step, once), Failpoints.none(), Failpoints.none()));
     }
 
-    @Test
-    void graphsOfAnEarlierVersionReserveNoDiskSpaceAnyMore() {
-        GraphId deleted = testFleet.fleet.allocate(testFleet.request(TestFleet.SMALL)).graph();
-        GraphId kept = testFleet.fleet.allocate(testFleet.request(TestFleet.SMALL)).graph();
-        testFleet.fleet.deallocate(deleted);
-        testFleet.fleet.activateReserved(volume);
-        assertThat(testFleet.fleet.locate(kept).state()).isEqualTo(PlacementState.ACTIVE);
-        assertThat(onVolume()).noneMatch(each -> each.state().promised());
-    }
 
     @Test
     void placedGraphIsLocatedWithItsRoute() {

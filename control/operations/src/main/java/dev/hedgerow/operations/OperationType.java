@@ -12,10 +12,6 @@ public interface OperationType<Q> {
     /** The name under which operations of this type are stored, such as {@code warm}. */
     String kind();
 
-    /** Earlier names of the kind. Stored operations and schedules with such a name continue. */
-    default List<String> formerKinds() {
-        return List.of();
-    }
 
     Class<Q> request();
 

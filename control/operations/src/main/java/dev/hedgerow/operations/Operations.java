@@ -238,7 +238,7 @@ public final class Operations {
     /** The request of the operation; empty if it has another type. */
     public static <Q> Optional<Q> request(Operation operation, OperationType<Q> type) {
         Operation.Work work = operation.work();
-        return Types.isOf(type, work.kind())
+        return type.kind().equals(work.kind())
                 ? Optional.of(Types.request(type, work.version(), work.request()))
                 : Optional.empty();
     }

@@ -52,25 +52,12 @@ public final class Schedules {
         var start = new Schedule.ScheduleState(first, false, 0, Optional.empty());
         Schedule.ScheduleState scheduleState =
                 ScheduleRows.find(transaction, name)
-                        .or(() -> takeFormer(transaction, name, type))
+                        
                         .map(before -> continued(before, plan, first))
                         .orElse(start);
         return ScheduleRows.save(transaction, new Schedule(name, job, plan, scheduleState));
     }
 
-    /** Removes and returns the schedule whose name is a former kind of the type. */
-    private static Optional<Schedule> takeFormer(
-            Transaction transaction, String name, OperationType<?> type) {
-        for (String kind : type.formerKinds()) {
-            String formerName = name.replace(type.kind(), kind);
-            var former = ScheduleRows.find(transaction, formerName);
-            if (!formerName.equals(name) && former.isPresent()) {
-                ScheduleRows.delete(transaction, former.get());
-                return former;
-            }
-        }
-        return Optional.empty();
-    }
 
     private static Schedule.ScheduleState continued(
             Schedule before, Schedule.Plan plan, Instant first) {

@@ -30,7 +30,6 @@
  *  (12, schedule)                            a schedule, JSON
  *  (13, tenant, operation)                   all operations of the tenant
  *  (14, tenant, operation)                   operations of the tenant that have not ended
- *  (15)                                      present when (13) and (14) are complete: the first round adds them to stores of earlier versions
  * </pre>
  *
  * <h2>Order on a target</h2>

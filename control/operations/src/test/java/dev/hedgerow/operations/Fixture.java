@@ -17,7 +17,7 @@ import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -220,8 +220,8 @@ final class Fixture implements AutoCloseable {
     int keys() {
         try (Store.Snapshot snapshot = store.snapshot()) {
             int count = 0;
-            for (var entry : snapshot.stream(KeyRange.all(Keys.SPACE))) {
-                count += entry.key().equals(Keys.tenantsIndexed()) ? 0 : 1;
+            for (var _ : snapshot.stream(KeyRange.all(Keys.SPACE))) {
+count++;
             }
             return count;
         }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.operations.record.Keys;
-import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,31 +78,4 @@ class ListsTest {
                 });
     }
 
-    @Test
-    void storeOfAnEarlierVersionListsAllAndGetsItsIndex() {
-        Fixture.play(
-                1,
-                fixture -> {
-                    List<OperationId> expected = new ArrayList<>();
-                    for (int i = 0; i < 5; i++) {
-                        expected.addFirst(enqueue(fixture, TENANT, "a"));
-                        enqueue(fixture, "large", "b");
-                    }
-                    fixture.store.transact(tx -> {
-                        tx.delete(Keys.tenantsIndexed());
-                        tx.deleteRange(KeyRange.below(Keys.SPACE, Tuple.of(13)));
-                        tx.deleteRange(KeyRange.below(Keys.SPACE, Tuple.of(14)));
-                        return 0;
-                    });
-
-                    assertThat(list(fixture, Selection.IN_FLIGHT, 2)).isEqualTo(expected);
-                    fixture.runner(TYPE);
-                    fixture.ended(expected.getFirst());
-                    // the index is built in the background; simulated time passes when that work is
-                    // done
-                    fixture.clock.sleep(Duration.ofSeconds(1));
-                    fixture.checkIndexes();
-                    assertThat(list(fixture, Selection.ALL, 2)).isEqualTo(expected);
-                });
-    }
 }

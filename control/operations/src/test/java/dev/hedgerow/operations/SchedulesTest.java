@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import java.time.Duration;
 import java.util.List;
@@ -48,57 +47,7 @@ class SchedulesTest {
         });
     }
 
-    /** An operation type whose kind was renamed. */
-    private static final class Renamed implements OperationType<TestRequest> {
-        @Override
-        public String kind() {
-            return "new-name";
-        }
 
-        @Override
-        public List<String> formerKinds() {
-            return List.of("old-name");
-        }
-
-        @Override
-        public Class<TestRequest> request() {
-            return TestRequest.class;
-        }
-
-        @Override
-        public List<Target> targets(TestRequest request) {
-            return List.of(TestRequest.target("a"));
-        }
-
-        @Override
-        public void run(TestRequest request, Steps steps) {}
-    }
-
-    @Test
-    void operationsAndSchedulesOfAFormerKindContinue() {
-        Fixture.play(
-                1,
-                fixture -> {
-                    var old = TestRequest.Type.of("old-name", (_, _) -> {});
-                    fixture.schedules.put("old-name", old, TestRequest.on("a"), EACH_MINUTE, ALICE);
-                    Schedule before = fixture.schedules.pause("old-name");
-                    var keyed = ALICE.withIdempotencyKey("k");
-                    OperationId waiting =
-                            fixture.operations.enqueue(old, TestRequest.on("a"), keyed);
-                    var renamed = new Renamed();
-
-                    fixture.schedules.put(
-                            "new-name", renamed, TestRequest.on("a"), EACH_MINUTE, ALICE);
-                    fixture.runner(renamed);
-
-                    assertThat(fixture.ended(waiting).state()).isEqualTo(State.SUCCEEDED);
-                    assertThat(fixture.operations.enqueue(renamed, TestRequest.on("a"), keyed))
-                            .isEqualTo(waiting);
-                    assertThat(fixture.schedules.find("old-name")).isEmpty();
-                    assertThat(fixture.schedules.find("new-name").orElseThrow().course())
-                            .isEqualTo(before.course());
-                });
-    }
 
     @Test
     void runIsSkippedWhileThePreviousOneIsInFlight() {

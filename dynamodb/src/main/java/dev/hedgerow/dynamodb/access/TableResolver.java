@@ -36,7 +36,7 @@ public final class TableResolver {
     }
 
     /** A reader at this timestamp. It includes the items of system tables if one was resolved. */
-    Reader reader() {
+    public Reader reader() {
         return ofSystem ? tableSources.system().over(reader) : reader;
     }
 

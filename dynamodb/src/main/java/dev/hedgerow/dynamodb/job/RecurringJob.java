@@ -15,12 +15,10 @@ public abstract class RecurringJob implements OperationType<RecurringJob.Request
     private static final int FAILURES_MAX = 1000;
 
     private final String kind;
-    private final String formerKind;
     private final Duration every;
 
-    RecurringJob(String kind, String formerKind, Duration every) {
+    RecurringJob(String kind,  Duration every) {
         this.kind = kind;
-        this.formerKind = formerKind;
         this.every = every;
     }
 
@@ -40,10 +38,6 @@ public abstract class RecurringJob implements OperationType<RecurringJob.Request
         return kind;
     }
 
-    @Override
-    public final List<String> formerKinds() {
-        return List.of(formerKind);
-    }
 
     @Override
     public final Class<Request> request() {

@@ -67,10 +67,6 @@ public final class TableLifecycleJob implements OperationType<TableLifecycleJob.
         return KIND;
     }
 
-    @Override
-    public List<String> formerKinds() {
-        return List.of("tend-table");
-    }
 
     @Override
     public Class<Request> request() {

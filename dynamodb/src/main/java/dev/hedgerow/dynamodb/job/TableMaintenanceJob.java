@@ -61,7 +61,7 @@ public final class TableMaintenanceJob extends RecurringJob {
 
     public TableMaintenanceJob(
             Store store, TableCatalog rows, TableLifecycleJob tableLifecycleJob, Clock clock) {
-        super(KIND, "look-after-tables", EVERY);
+        super(KIND, EVERY);
         this.store = store;
         this.rows = rows;
         this.tableLifecycleJob = tableLifecycleJob;

@@ -42,7 +42,7 @@ public final class TableStatisticsJob extends RecurringJob {
     private final Clock clock;
 
     public TableStatisticsJob(Store store, TableCatalog rows, Clock clock) {
-        super(KIND, "count-tables", EVERY);
+        super(KIND, EVERY);
         this.store = store;
         this.rows = rows;
         this.clock = clock;

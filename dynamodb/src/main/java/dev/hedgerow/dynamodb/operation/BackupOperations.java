@@ -134,8 +134,7 @@ public final class BackupOperations {
         Arns.Part part = Request.read(body).backup();
         return readExecutor.read(tableResolver -> {
             Backup backup = tableResolver.read(reader -> require(reader, part));
-            return new ReadExecutor.Plan<>(
-                    List.of(), _ -> BackupResponses.described(backup, "AVAILABLE"));
+            return BackupResponses.described(backup, "AVAILABLE");
         });
     }
 
@@ -170,7 +169,7 @@ public final class BackupOperations {
         }
         KeyRange rest = range;
         return readExecutor.read(
-                _ -> new ReadExecutor.Plan<>(List.of(), reader -> listed(reader, rest, request)));
+                tableResolver -> listed(tableResolver.reader(), rest, request));
     }
 
     private static byte[] listed(Reader reader, KeyRange range, Request request) {

@@ -21,7 +21,6 @@ import dev.hedgerow.dynamodb.wire.JsonOutput;
 import dev.hedgerow.dynamodb.wire.RequestEcho;
 import dev.hedgerow.dynamodb.wire.ValueWriter;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,7 +99,6 @@ public final class BatchReads {
         Batch batch = Batch.read(body);
         Map<String, RequestedKeys> requested = wanted(batch, body);
         return readExecutor.read(tableResolver -> {
-            var ranges = new ArrayList<KeyRange>();
             var items = new LinkedHashMap<String, FoundKeys>();
             for (var each : requested.entrySet()) {
                 TableSchema table = tableResolver.requireActive(each.getKey());
@@ -108,14 +106,13 @@ public final class BatchReads {
                 for (Map<String, Value> key : each.getValue().keys()) {
                     SchemaValidation.lookupKey(table, key);
                     keys.add(ItemKeys.item(table, key));
-                    ranges.add(KeyRange.single(keys.getLast()));
                 }
                 each.getValue()
                         .projection()
                         .ifPresent(paths -> SchemaValidation.projection(table, paths));
                 items.put(each.getKey(), new FoundKeys(table, keys));
             }
-            return new ReadExecutor.Plan<>(ranges, reader -> got(reader, batch, requested, items));
+            return got(tableResolver.reader(), batch, requested, items);
         });
     }
 

@@ -120,10 +120,7 @@ public final class BatchWrites {
         Batch batch = Batch.read(body);
         List<ItemChange> changes = changes(batch);
         Map<String, TableSchema> tables =
-                readExecutor.read(tableResolver -> {
-                    Map<String, TableSchema> found = checked(tableResolver, changes);
-                    return new ReadExecutor.Plan<>(List.of(), _ -> found);
-                });
+                readExecutor.read(tableResolver -> checked(tableResolver, changes));
         var capacities = new LinkedHashMap<String, Capacity>();
         var functions = new ArrayList<BiFunction<Transaction, TableResolver, Capacity>>();
         for (ItemChange change : changes) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb.operation;
 
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.dynamodb.access.ReadExecutor;
 import dev.hedgerow.dynamodb.access.TableResolver;
 import dev.hedgerow.dynamodb.error.ErrorMessage;
@@ -57,7 +58,7 @@ public final class Queries {
         return readExecutor.readInMemory(querying(body));
     }
 
-    private Function<TableResolver, ReadExecutor.Plan<byte[]>> querying(byte[] body) {
+    private Function<TableResolver, byte[]> querying(byte[] body) {
         Parameters p = Parameters.read(body);
         check(p);
         var expression =
@@ -84,7 +85,7 @@ public final class Queries {
         PagedRead.checkSelect(p, ErrorMessage.SELECT_PROJECTED_QUERY);
         return tableResolver -> {
             TableSchema table = tableResolver.requireActive(p.table());
-            return plan(p, table, keys, new Parts(filter, projection, start));
+            return answer(tableResolver.reader(), p, table, keys, new Parts(filter, projection, start));
         };
     }
 
@@ -162,8 +163,7 @@ public final class Queries {
         return keys;
     }
 
-    private static ReadExecutor.Plan<byte[]> plan(
-            Parameters p, TableSchema table, KeyConditions conditions, Parts parts) {
+    private static byte[] answer(Reader reader, Parameters p, TableSchema table, KeyConditions conditions, Parts parts) {
         Optional<IndexSchema> index = index(p, table, VectorMessage.QUERY);
         KeySchema keys = index.map(IndexSchema::keys).orElse(table.keys());
         Map<String, Value> start = parts.start();
@@ -183,8 +183,7 @@ public final class Queries {
         int number = ItemKeys.number(table, index);
         KeyRange whole = KeyRanges.of(table.id(), number, keys, conditions);
         KeyRange range = pagedRead.startingAfter(whole, start, direction);
-        return new ReadExecutor.Plan<>(
-                List.of(whole), reader -> pagedRead.answer(reader, range, direction));
+        return pagedRead.answer(reader, range, direction);
     }
 
     /**

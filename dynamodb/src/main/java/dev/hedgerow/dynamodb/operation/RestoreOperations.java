@@ -317,7 +317,7 @@ public final class RestoreOperations {
         String name = TableOperations.name(body);
         return readExecutor.read(tableResolver -> {
             TableSchema table = require(tableResolver, name);
-            return new ReadExecutor.Plan<>(List.of(), _ -> described(table));
+            return described(table);
         });
     }
 

@@ -68,8 +68,7 @@ public final class Scans {
             var pagedRead = new PagedRead(p, table, index, filter, projection);
             KeyRange whole = range(p, table, index, start);
             KeyRange range = pagedRead.startingAfter(whole, start, Direction.ASCENDING);
-            return new ReadExecutor.Plan<>(
-                    List.of(whole), reader -> pagedRead.answer(reader, range, Direction.ASCENDING));
+            return pagedRead.answer(tableResolver.reader(), range, Direction.ASCENDING);
         });
     }
 

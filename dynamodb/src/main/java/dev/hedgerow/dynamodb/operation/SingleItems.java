@@ -27,7 +27,6 @@ import dev.hedgerow.dynamodb.value.Value;
 import dev.hedgerow.dynamodb.wire.JsonOutput;
 import dev.hedgerow.dynamodb.wire.ValueWriter;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -66,7 +65,7 @@ public final class SingleItems {
         return readExecutor.readInMemory(getting(body));
     }
 
-    private Function<TableResolver, ReadExecutor.Plan<byte[]>> getting(byte[] body) {
+    private Function<TableResolver, byte[]> getting(byte[] body) {
         Parameters p = Parameters.read(body);
         ParameterValidation.tableGiven(p.tableName);
         new ParameterValidation()
@@ -93,14 +92,11 @@ public final class SingleItems {
             SchemaValidation.lookupKey(table, keyValues);
             projection.ifPresent(paths -> SchemaValidation.projection(table, paths));
             Key key = ItemKeys.item(table, keyValues);
-            return new ReadExecutor.Plan<>(
-                    List.of(KeyRange.single(key)),
-                    reader ->
-                            got(
+            return got(
                                     p,
                                     table,
                                     projection,
-                                    reader.get(key).map(entry -> new StoredItem(entry.value()))));
+                                    tableResolver.reader().get(key).map(entry -> new StoredItem(entry.value())));
         };
     }
 

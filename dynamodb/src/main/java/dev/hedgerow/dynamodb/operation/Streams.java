@@ -127,7 +127,7 @@ public final class Streams {
         }
         KeyRange rest = range;
         return readExecutor.read(
-                _ -> new ReadExecutor.Plan<>(List.of(), reader -> listed(reader, rest, limit)));
+                tableResolver -> listed(tableResolver.reader(), rest, limit));
     }
 
     private static byte[] listed(Reader reader, KeyRange range, int limit) {
@@ -170,9 +170,8 @@ public final class Streams {
                 .chars("shardFilter.shardId", request.parent, SHARD_LEAST, SHARD_MOST)
                 .check();
         Arns.Part stream = request.stream();
-        return readExecutor.read(_ ->
-                new ReadExecutor.Plan<>(
-                        List.of(), reader -> described(find(reader, stream), request)));
+        return readExecutor.read(tableResolver ->
+                described(find(tableResolver.reader(), stream), request));
     }
 
     /** A shard has no children, so a request for the children of the only shard returns none. */
@@ -206,9 +205,10 @@ public final class Streams {
             throw ErrorMessage.SEQUENCE_ALONE.refusal(type);
         }
         Arns.Part stream = request.stream();
-        return readExecutor.read(_ ->
-                new ReadExecutor.Plan<>(
-                        List.of(), reader -> iterator(reader, find(reader, stream), request)));
+        return readExecutor.read(tableResolver -> {
+Reader reader = tableResolver.reader();
+return iterator(reader, find(reader, stream), request);
+});
     }
 
     private byte[] iterator(Reader reader, StreamCatalog.Row stream, Request request) {
@@ -275,8 +275,7 @@ public final class Streams {
             KeyRange range =
                     StreamRecords.all(stream.stream().id())
                             .startingAt(StreamRecords.key(stream.stream().id(), from));
-            return new ReadExecutor.Plan<>(
-                    List.of(range), reader -> records(reader, stream, range, limit));
+            return records(tableResolver.reader(), stream, range, limit);
         });
     }
 

@@ -72,8 +72,7 @@ public final class TableOperations {
         String name = name(body);
         return readExecutor.read(tableResolver -> {
             TableSchema table = tableResolver.require(name);
-            return new ReadExecutor.Plan<>(
-                    List.of(), reader -> TableDescription.answer("Table", reader, table));
+            return TableDescription.answer("Table", tableResolver.reader(), table);
         });
     }
 
@@ -119,10 +118,8 @@ public final class TableOperations {
                 .check();
         RequestContext.checkAll();
         int limit = request.limit == null ? LIST_MAX : request.limit;
-        return readExecutor.read(_ ->
-                new ReadExecutor.Plan<>(
-                        List.of(),
-                        reader -> listed(names(reader, request.after, limit + 1), limit)));
+        return readExecutor.read(tableResolver ->
+                listed(names(tableResolver.reader(), request.after, limit + 1), limit));
     }
 
     /** The names of tables and system tables after the given one, in one order. */

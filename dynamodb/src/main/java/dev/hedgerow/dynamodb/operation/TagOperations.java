@@ -121,7 +121,7 @@ public final class TagOperations {
                     Optional.ofNullable(request.next)
                             .map(key -> all.after(Tags.key(table, key)))
                             .orElse(all);
-            return new ReadExecutor.Plan<>(List.of(), reader -> listed(reader, rest));
+            return listed(tableResolver.reader(), rest);
         });
     }
 

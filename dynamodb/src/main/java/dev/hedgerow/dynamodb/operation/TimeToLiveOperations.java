@@ -15,7 +15,6 @@ import dev.hedgerow.dynamodb.wire.JsonInput;
 import dev.hedgerow.dynamodb.wire.JsonOutput;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Transaction;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -148,10 +147,7 @@ public final class TimeToLiveOperations {
                             .require(SchemaValidation.require(request.tableName))
                             .settings()
                             .expiry();
-            return new ReadExecutor.Plan<>(
-                    List.of(),
-                    _ ->
-                            JsonOutput.object(out -> {
+            return JsonOutput.object(out -> {
                                 out.writeName("TimeToLiveDescription");
                                 out.writeStartObject();
                                 if (expiry.isPresent()) {
@@ -163,7 +159,7 @@ public final class TimeToLiveOperations {
                                         expiry.map(found -> found.state().name())
                                                 .orElse("DISABLED"));
                                 out.writeEndObject();
-                            }));
+                            });
         });
     }
 }

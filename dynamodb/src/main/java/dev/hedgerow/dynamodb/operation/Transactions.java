@@ -38,7 +38,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.AsyncOutcome;
 import dev.hedgerow.store.Transaction;
@@ -409,7 +408,6 @@ public final class Transactions {
             requested.add(wanted(member.get("Get"), place++));
         }
         return readExecutor.read(tableResolver -> {
-            var ranges = new ArrayList<KeyRange>();
             var keys = new ArrayList<Key>();
             var tables = new ArrayList<TableSchema>();
             var reasons = new ArrayList<Reason>();
@@ -420,7 +418,6 @@ public final class Transactions {
                     each.projection().ifPresent(p -> SchemaValidation.projection(table, p));
                     keys.add(ItemKeys.item(table, each.key()));
                     tables.add(table);
-                    ranges.add(KeyRange.single(keys.getLast()));
                     reasons.add(Reason.NONE);
                 } catch (ApiException apiException) {
                     reasons.add(reason(apiException));
@@ -432,8 +429,7 @@ public final class Transactions {
             if (keys.size() < requested.size()) {
                 throw new TransactionFailed(reasons);
             }
-            return new ReadExecutor.Plan<>(
-                    ranges, reader -> got(reader, request, requested, keys, tables));
+            return got(tableResolver.reader(), request, requested, keys, tables);
         });
     }
 

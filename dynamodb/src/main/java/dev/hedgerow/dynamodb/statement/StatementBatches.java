@@ -26,7 +26,6 @@ import dev.hedgerow.dynamodb.wire.ValueLayer;
 import dev.hedgerow.dynamodb.wire.ValueWriter;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,17 +170,12 @@ public final class StatementBatches {
             List<StatementRequest> requests, List<@Nullable Statement> statements) {
         return readExecutor.read(tableResolver -> {
             var requested = new ArrayList<PreparedRead>();
-            var ranges = new ArrayList<KeyRange>();
             for (int i = 0; i < requests.size(); i++) {
                 if (statements.get(i) instanceof Statement.Select select) {
                     requested.add(wanted(tableResolver, select, requests.get(i).isConsistent()));
-                    requested.getLast().read().ifPresent(read -> ranges.addAll(read.ranges()));
                 }
             }
-            return new ReadExecutor.Plan<>(
-                    ranges,
-                    reader -> {
-                        var outcomes = new ArrayList<Outcome>();
+            var outcomes = new ArrayList<Outcome>();
                         for (PreparedRead each : requested) {
                             outcomes.add(
                                     each.outcome()
@@ -190,10 +184,9 @@ public final class StatementBatches {
                                                             each.table(),
                                                             each.read()
                                                                     .orElseThrow()
-                                                                    .page(reader, 1, null))));
+                                                                    .page(tableResolver.reader(), 1, null))));
                         }
                         return outcomes;
-                    });
         });
     }
 

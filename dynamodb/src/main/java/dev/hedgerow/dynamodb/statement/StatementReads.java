@@ -104,9 +104,6 @@ final class StatementReads {
         return Queries.index(table, name, consistent, VectorMessage.SCAN);
     }
 
-    List<KeyRange> ranges() {
-        return ranges;
-    }
 
     /**
      * A page of results.

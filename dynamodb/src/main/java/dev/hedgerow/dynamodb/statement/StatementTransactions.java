@@ -18,7 +18,6 @@ import dev.hedgerow.dynamodb.wire.JsonInput;
 import dev.hedgerow.dynamodb.wire.JsonOutput;
 import dev.hedgerow.dynamodb.wire.ValueLayer;
 import dev.hedgerow.dynamodb.wire.ValueWriter;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -116,7 +115,6 @@ public final class StatementTransactions {
     private byte[] read(Request request, List<Statement> statements) {
         return readExecutor.read(tableResolver -> {
             var requested = new ArrayList<StatementReads>();
-            var ranges = new ArrayList<KeyRange>();
             for (Statement statement : statements) {
                 TableSchema table = StatementChanges.table(tableResolver, statement);
                 var select = (Statement.Select) statement;
@@ -126,10 +124,8 @@ public final class StatementTransactions {
                             StatementMessage.SELECT_KEY.text("ExecuteTransaction"));
                 }
                 requested.add(new StatementReads(table, select, true));
-                ranges.addAll(requested.getLast().ranges());
             }
-            return new ReadExecutor.Plan<>(
-                    ranges, reader -> got(reader, request, statements, requested));
+            return got(tableResolver.reader(), request, statements, requested);
         });
     }
 
@@ -172,7 +168,7 @@ public final class StatementTransactions {
                     for (Statement each : statements) {
                         found.put(each.table(), StatementChanges.table(tableResolver, each));
                     }
-                    return new ReadExecutor.Plan<>(List.of(), _ -> found);
+                    return found;
                 });
         var changes = new ArrayList<ItemChange>();
         var digest = new RequestDigest();

@@ -85,12 +85,8 @@ public final class Statements {
                             select,
                             request.statement.isConsistent());
             int limit = request.limit == null ? Integer.MAX_VALUE : request.limit;
-            return new ReadExecutor.Plan<>(
-                    requested.ranges(),
-                    reader -> {
-                        StatementReads.Page page = requested.page(reader, limit, request.nextToken);
+            StatementReads.Page page = requested.page(tableResolver.reader(), limit, request.nextToken);
                         return answer(request, page.items(), Optional.of(page), page.capacity());
-                    });
         });
     }
 

@@ -68,10 +68,7 @@ public final class VectorSearches {
             KeyRange range = range(table, index, searchCondition.check(searched));
             var nearest =
                     new NearestEntries(new Similarity(searched.distance(), vector), request.top());
-            return new ReadExecutor.Plan<>(
-                    List.of(range),
-                    reader -> {
-                        long bytes = read(reader, range, searched, searchCondition, nearest);
+            long bytes = read(tableResolver.reader(), range, searched, searchCondition, nearest);
                         var results = new SearchResults(index, searched, projection);
                         boolean counted =
                                 request.parameters().capacityReport() != CapacityReport.NONE;
@@ -80,7 +77,6 @@ public final class VectorSearches {
                                 counted
                                         ? Optional.of(Math.max(Capacity.VECTOR_BYTES_MIN, bytes))
                                         : Optional.empty());
-                    });
         });
     }
 

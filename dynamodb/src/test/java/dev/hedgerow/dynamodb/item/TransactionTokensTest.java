@@ -3,7 +3,7 @@ package dev.hedgerow.dynamodb.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -27,7 +27,7 @@ final class TransactionTokensTest {
     private int number;
 
     private Store open() {
-        return Stores.open(disk, environment, StoreOptions.DEFAULT.withPace(Duration.ofDays(9)));
+        return Stores.open(disk.attach(), environment, StoreOptions.DEFAULT.withPace(Duration.ofDays(9)));
     }
 
     /** The steps on the disk for a transaction with a new token. */

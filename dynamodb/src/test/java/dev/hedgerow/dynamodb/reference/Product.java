@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.dynamodb.Permission;
-import dev.hedgerow.dynamodb.ReadBarrier;
 import dev.hedgerow.dynamodb.SyncAndAsyncTables;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.kernel.Environment;
@@ -12,7 +11,7 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +31,7 @@ final class Product implements AutoCloseable {
 
     Product() {
         var operations = new Operations(store, environment);
-        tables = new Tables(store, operations, ReadBarrier.NONE, environment);
+        tables = new Tables(store, operations,  environment);
         runner = new OperationsRunner(operations, tables.operationTypes(), 1, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);
     }

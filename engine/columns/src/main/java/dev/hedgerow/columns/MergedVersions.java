@@ -1,13 +1,13 @@
 package dev.hedgerow.columns;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
@@ -18,16 +18,9 @@ import java.util.function.Predicate;
 final class MergedVersions {
     private static final int MAX = 4;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Key, MergedVersion> kept =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Key, MergedVersion> eldest) {
-                    return size() > MAX;
-                }
-            };
+    
+// maintenance runs on the calling thread, which keeps simulations deterministic
+private final Cache<Key, MergedVersion> kept = Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
 
     private record Key(
             GraphId graph,
@@ -53,32 +46,17 @@ final class MergedVersions {
      */
     Optional<MergedVersion> find(
             GraphId graph, MergeRequest request, CommitTimestamp from, GraphVersion base) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(kept.get(Key.of(graph, request)))
+        return Optional.ofNullable(kept.getIfPresent(Key.of(graph, request)))
                     .filter(each -> each.preview().from().equals(from))
                     .filter(each -> each.base().equals(base));
-        } finally {
-            lock.unlock();
-        }
     }
 
     void put(GraphId graph, MergeRequest request, MergedVersion result) {
-        lock.lock();
-        try {
-            kept.put(Key.of(graph, request), result);
-        } finally {
-            lock.unlock();
-        }
+        kept.put(Key.of(graph, request), result);
     }
 
     /** Drops the results whose target version is no longer in memory. */
     void retain(Predicate<GraphVersion> inMemory) {
-        lock.lock();
-        try {
-            kept.values().removeIf(each -> !inMemory.test(each.base()));
-        } finally {
-            lock.unlock();
-        }
+        kept.asMap().values().removeIf(each -> !inMemory.test(each.base()));
     }
 }

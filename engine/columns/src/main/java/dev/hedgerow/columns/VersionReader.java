@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
@@ -22,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the store. A version that needs more than half of the memory keeps its values in a file.
  */
 final class VersionReader {
-    private static final Logger LOG = Logger.getLogger(VersionReader.class.getName());
+    private static final System.Logger LOG = System.getLogger(VersionReader.class.getName());
 
     /** A version with more changes than this share of its rows is built again, which is faster. */
     private static final int CHANGED_SHARE = 8;

@@ -7,7 +7,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class ManyChangesTest {
     @Test
     void timeToApplyManyNewNodesGrowsWithTheirNumber() {
         Environment environment = Environment.system();
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
             var graph =
                     new Graphs(store, environment)
                             .create(

@@ -12,7 +12,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class UpdateLimitsTest {
     private static final int RUNS = 20;
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     private GraphVersion version;
 
     @BeforeAll

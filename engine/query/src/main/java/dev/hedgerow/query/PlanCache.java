@@ -1,15 +1,13 @@
 package dev.hedgerow.query;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.MergedVersion;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of the
@@ -20,16 +18,9 @@ final class PlanCache {
     private static final int TEXT_MAX = 10_000;
 
     private final Cypher cypher;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Key, PreparedQuery> plans =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Key, PreparedQuery> eldest) {
-                    return size() > PLANS_MAX;
-                }
-            };
+    
+// maintenance runs on the calling thread, which keeps simulations deterministic
+private final Cache<Key, PreparedQuery> plans = Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 
     private record Key(GraphId graph, int schema, int digits, String text) {}
 
@@ -43,31 +34,15 @@ final class PlanCache {
         }
         int digits = Long.toString(version.count()).length();
         var key = new Key(graph, version.schema().version(), digits, text);
-        PreparedQuery plan = find(key);
+        PreparedQuery plan = plans.getIfPresent(key);
         if (plan == null) {
             plan = cypher.prepare(text, version.data(), deadline);
             if (text.length() <= TEXT_MAX) {
-                put(key, plan);
+                plans.put(key, plan);
             }
         }
         return plan;
     }
 
-    private @Nullable PreparedQuery find(Key key) {
-        lock.lock();
-        try {
-            return plans.get(key);
-        } finally {
-            lock.unlock();
-        }
-    }
 
-    private void put(Key key, PreparedQuery plan) {
-        lock.lock();
-        try {
-            plans.put(key, plan);
-        } finally {
-            lock.unlock();
-        }
-    }
 }

@@ -13,12 +13,9 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
-import dev.hedgerow.operations.Schedule;
-import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,11 +27,7 @@ public final class Queries {
     /** The operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;
 
-    /** Scheduled operations of versions that had a database file for each graph. */
-    private static final List<String> FORMER_KINDS =
-            List.of("projection-check", "look-after-projections");
 
-    private static final int PAGE = 200;
 
     private final Graphs graphs;
     private final Operations operations;
@@ -94,22 +87,9 @@ public final class Queries {
         return List.of(warm);
     }
 
-    /**
-     * Removes what earlier versions left in the store, rows of database files and a schedule, and
-     * the files of deleted graphs.
-     */
-    public void removeFormerState() {
-        releases.removeFormerRows();
+    /** Deletes the snapshot files of graphs that were deleted while this node was down. */
+    public void dropDeletedGraphs() {
         versions.dropAllBut(id -> graphs.find(id).isPresent());
-        var schedules = new Schedules(operations);
-        Optional<Page.Request> request = Optional.of(Page.Request.first(PAGE));
-        while (request.isPresent()) {
-            Page<Schedule> page = schedules.list(request.get());
-            page.items().stream()
-                    .filter(each -> FORMER_KINDS.contains(each.job().kind()))
-                    .forEach(each -> schedules.remove(each.name()));
-            request = page.next().map(next -> new Page.Request(PAGE, Optional.of(next)));
-        }
     }
 
     /** Runs a query that only reads. */

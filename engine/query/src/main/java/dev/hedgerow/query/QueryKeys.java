@@ -5,14 +5,11 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
-import java.util.List;
 
 /** Builds the store keys of releases and materialization locks. */
 final class QueryKeys {
     static final Subspace SPACE = new Subspace(19, "query");
 
-    private static final List<String> FORMER =
-            List.of("graph", "generation", "active", "staleness", "event");
 
     private QueryKeys() {}
 
@@ -37,8 +34,4 @@ final class QueryKeys {
         return SPACE.key("lock", graph.value());
     }
 
-    /** QueryKeys of versions that had a database file for each graph. */
-    static List<KeyRange> former() {
-        return FORMER.stream().map(each -> KeyRange.below(SPACE, Tuple.of(each))).toList();
-    }
 }

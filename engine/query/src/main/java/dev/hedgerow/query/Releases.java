@@ -257,11 +257,4 @@ public final class Releases {
         });
     }
 
-    /** Deletes rows of versions that had a database file for each graph. */
-    void removeFormerRows() {
-        store.transact(tx -> {
-            QueryKeys.former().forEach(tx::deleteRange);
-            return true;
-        });
-    }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It keeps a limited number of texts: those that took most time together.
  */
 public final class SlowQueryLog {
-    private static final Logger LOG = Logger.getLogger(SlowQueryLog.class.getName());
+    private static final System.Logger LOG = System.getLogger(SlowQueryLog.class.getName());
     private static final int LOGGED_MAX = 1_000;
     private static final int TEXTS_MAX = 500;
 
@@ -136,7 +136,7 @@ public final class SlowQueryLog {
 
     private static void log(Entry entry, long nanos) {
         String text = entry.request.cypher().strip();
-        LOG.info(() ->
+        LOG.log(Level.INFO, () ->
                 "slow query: %,d ms, %,d rows, graph %s of %s: %s"
                         .formatted(
                                 nanos / 1_000_000,

@@ -13,7 +13,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.operations.Operations;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.testsupport.TestStores;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import dev.hedgerow.testsupport.TestStores;

@@ -11,7 +11,7 @@ import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.replica.StoredGroups;
 import dev.hedgerow.store.replica.StoredPosition;
-import dev.hedgerow.store.storage.Durability;
+import dev.hedgerow.disk.Durability;
 import dev.hedgerow.store.storage.ReadOnlyRocksDb;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class Backups {
             format =
                     copy.read(StorageFormat.FORMAT)
                             .map(found -> ByteBuffer.wrap(found).getInt())
-                            .orElse(1);
+                            .orElseThrow();
         }
         try (var all = Files.list(files)) {
             var stored = new ArrayList<StoredFile>();

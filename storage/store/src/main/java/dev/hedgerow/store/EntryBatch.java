@@ -1,7 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,10 +1,11 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.store.sort.MergedRuns;
 import dev.hedgerow.store.sort.RunFiles;
-import dev.hedgerow.store.sort.RunStorage;
-import dev.hedgerow.store.sort.SortBuffer;
-import dev.hedgerow.store.sort.SortedRun;
+import dev.hedgerow.disk.RunStorage;
+import dev.hedgerow.disk.SortBuffer;
+import dev.hedgerow.disk.SortedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -38,12 +39,6 @@ public final class ExternalSorter implements AutoCloseable {
     private int filling;
     private long count;
 
-    /**
-     * A record with its key. The arrays must not be modified.
-     *
-     * @param key compared as unsigned bytes
-     */
-    public record KeyedBytes(byte[] key, byte[] value) {}
 
     /**
      * Creates a stable sorter, which keeps all records.

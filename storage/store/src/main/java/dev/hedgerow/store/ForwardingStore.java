@@ -1,8 +1,6 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.Store.ChangePage;
-import dev.hedgerow.store.Store.ChangePosition;
 import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -106,10 +104,6 @@ public abstract class ForwardingStore implements Store {
         return store.lastModified(range);
     }
 
-    @Override
-    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
-        return store.changes(range, after, limit);
-    }
 
     @Override
     public List<Range> ranges() {

@@ -6,8 +6,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.Store.ChangePage;
-import dev.hedgerow.store.Store.ChangePosition;
 import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.cluster.ClusterCoordinator;
@@ -31,10 +29,9 @@ import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
-import dev.hedgerow.store.storage.BulkIngest;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.PinnedTimestamps;
-import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -270,22 +267,6 @@ final class ReplicaStore implements Store {
         return replica.lastModified(range);
     }
 
-    @Override
-    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
-        try (var now = coordinator.read(environment.clock().deadline(READ_MAX))) {
-            if (after.stamp().isAfter(now.stamp())) {
-                throw inFuture(after.stamp());
-            }
-            ChangePage page = now.changes(range, after, limit);
-            // checked last, because the horizon can move during the scan
-            CommitTimestamp oldest =
-                    after.key().isPresent() ? oldestReadable().next() : oldestReadable();
-            if (oldest.isAfter(after.stamp())) {
-                throw ProtectedTimestamps.expired(after.stamp());
-            }
-            return page;
-        }
-    }
 
     @Override
     public List<Range> ranges() {

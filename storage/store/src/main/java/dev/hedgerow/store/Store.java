@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -146,15 +145,6 @@ public interface Store extends AutoCloseable {
     /** Records from now on when the range was last changed, until the store is closed. */
     LastModified lastModified(KeyRange range);
 
-    /**
-     * The changes of a range after a position, by commit timestamp and then by key. The pages
-     * together have every commit that was acknowledged before the call, whichever groups it has
-     * used (K15). Each call scans the range.
-     *
-     * @param limit 1 to {@link ChangePage#CHANGES_MAX}; a page can end inside a commit
-     * @throws HedgerowException HISTORY_GONE if the position is before {@link #oldestReadable}
-     */
-    ChangePage changes(KeyRange range, ChangePosition after, int limit);
 
     /** The ranges of the layers' keys with their Raft groups, in the order of their keys. */
     List<Range> ranges();
@@ -205,26 +195,8 @@ public interface Store extends AutoCloseable {
      */
     record Range(KeyRange keys, int group, CommitTimestamp generation) {}
 
-    /** A position in a change feed: after one key of a commit, or after the whole commit. */
-    record ChangePosition(CommitTimestamp stamp, Optional<Key> key) {
-        /** After everything that a snapshot at this timestamp sees. */
-        public static ChangePosition after(CommitTimestamp stamp) {
-            return new ChangePosition(stamp, Optional.empty());
-        }
-    }
 
-    /** A new value of a key, or its deletion if the value is empty. */
-    record RowChange(CommitTimestamp stamp, Key key, Optional<byte[]> value) {}
 
-    /**
-     * A page of a change feed.
-     *
-     * @param next where the next page begins. Without a key, this page is the last one for now, and
-     *     no commit up to this timestamp can still appear.
-     */
-    record ChangePage(List<RowChange> changes, ChangePosition next) {
-        public static final int CHANGES_MAX = 10_000;
-    }
 
     /**
      * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of

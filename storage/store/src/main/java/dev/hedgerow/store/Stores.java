@@ -3,13 +3,13 @@ package dev.hedgerow.store;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.backup.StoreFolder;
-import dev.hedgerow.store.storage.Durability;
+import dev.hedgerow.disk.Durability;
 import dev.hedgerow.store.storage.RocksLibrary;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.nio.file.Path;
 
-/** Opens a store in a folder or on a simulated disk. */
+/** Opens a store in a folder, or on another {@link Storage}. */
 public final class Stores {
     private Stores() {}
 
@@ -26,7 +26,7 @@ public final class Stores {
      * Opens the embedded store in a folder, which is created if it does not exist.
      *
      * @throws dev.hedgerow.kernel.HedgerowException LOCKED if another process has opened it,
-     *     CORRUPT if it cannot be read, INVALID_CONFIGURATION if a newer release wrote it
+     *     CORRUPT if it cannot be read, INVALID_CONFIGURATION if it has another format
      */
     public static Store open(Path folder, Environment environment) {
         return open(folder, environment, StoreOptions.DEFAULT);
@@ -67,24 +67,20 @@ public final class Stores {
         }
     }
 
-    /** Opens the store on a node of a simulated cluster. */
+    /** Opens the store of a cluster member on a storage without its own write-ahead log. */
     public static Store open(
-            MemoryDisk disk, Environment environment, StoreOptions options, RaftGroups groups) {
-        return ReplicaStore.member(disk.attachWithoutLog(), environment, options, groups);
+            Storage storage, Environment environment, StoreOptions options, RaftGroups groups) {
+        return ReplicaStore.member(storage, environment, options, groups);
     }
 
-    /** Opens the embedded store on a simulated disk. */
-    public static Store open(MemoryDisk disk, Environment environment) {
-        return open(disk, environment, StoreOptions.DEFAULT);
+    /** Opens the embedded store on a storage, which closes with it. */
+    public static Store open(Storage storage, Environment environment) {
+        return open(storage, environment, StoreOptions.DEFAULT);
     }
 
-    /** Opens the embedded store on a simulated disk, with options. */
-    public static Store open(MemoryDisk disk, Environment environment, StoreOptions options) {
-        return open(disk.attach(), environment, options);
-    }
-
-    private static Store open(Storage storage, Environment environment, StoreOptions options) {
-        try {
+    /** Opens the embedded store on a storage, which closes with it, with options. */
+    public static Store open(Storage storage, Environment environment, StoreOptions options) {
+                try {
             return ReplicaStore.local(storage, environment, options);
         } catch (RuntimeException | Error e) {
             storage.close();

@@ -34,7 +34,7 @@
  * <p>A {@link Backup} is a folder with a copy of all files and a manifest with their checksums,
  * which is written last. {@link Backups} verifies and restores it.
  *
- * <p>Stored format 3. The file {@code FORMAT} in the folder names it:
+ * <p>Stored format 4. The file {@code FORMAT} in the folder names it:
  *
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry
@@ -51,9 +51,6 @@
  *
  * <p>Tombstone ranges can be missing. They are deleted before a put into one of them; {@code
  * TombstoneRangeCache} explains why. Their ends are positions between stored keys.
- *
- * <p>Format 1 had no bulk loads, and format 2 no tombstone ranges. A release that does not know the
- * ranges would not delete them. A store of either format becomes format 3 when it is opened.
  *
  * <p>{@link TupleEncoder} defines the encoding of tuples. No element begins with 00 or 01, so 00 01
  * ends a tuple: the versions of a key are adjacent, newest first, before the versions of any longer

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,7 @@ final class AsyncTransactionTest {
     private final MemoryDisk disk = new MemoryDisk(environment.clock());
     private final LinkedBlockingQueue<Store.AsyncOutcome<String>> outcomes =
             new LinkedBlockingQueue<>();
-    private Store store = Stores.open(disk, environment);
+    private Store store = Stores.open(disk.attach(), environment);
 
     @AfterEach
     void close() {
@@ -88,7 +89,7 @@ final class AsyncTransactionTest {
     void nonBlockingReadReportsThatItNeedsTheDisk() throws InterruptedException {
         store.transact(tx -> put(tx, "a"));
         store.close();
-        store = Stores.open(disk, environment);
+        store = Stores.open(disk.attach(), environment);
         disk.cold(true);
         assertThatThrownBy(
                         () -> store.transactAsync(tx -> String.valueOf(tx.get(KEY)), outcomes::add))

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +69,7 @@ final class BulkLoadTest {
     @Test
     void loadThatWasDeclaredAbandonedCannotBePublished() {
         Environment environment = Environment.system();
-        try (Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+        try (Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
                 var leaderStorage = new MemoryDisk(environment.clock()).attach();
                 var load = store.bulkLoad(List.of(LOADED))) {
             load.put(row(1), Tuple.of(1));

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
@@ -12,7 +13,7 @@ final class EmptyRangeTest {
     void transactionThatScansARangeTheWrongWayRoundFindsNothingAndCommits() {
         var environment = Environment.system();
         var wrong = new KeyRange(SPACE.key("b"), SPACE.key("a"));
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
             for (int i = 0; i < 3; i++) {
                 store.transact(tx -> {
                     var found = tx.scan(wrong, 10, Reader.Direction.ASCENDING);

@@ -1,9 +1,9 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.sort.RunFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +14,7 @@ import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Sequencer;
 import dev.hedgerow.store.log.LocalLog;
 import dev.hedgerow.store.replica.Replica;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class FailedEntryTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void transactionHasOneVerdictWhenItsEntryFails(boolean full) {
-        try (var store = Stores.open(disk, environment, QUIET)) {
+        try (var store = Stores.open(disk.attach(), environment, QUIET)) {
             store.transact(tx -> put(tx, KEY, "old"));
             var busy = new CountDownLatch(1);
             var release = new CountDownLatch(1);
@@ -97,7 +98,7 @@ final class FailedEntryTest {
 
     @Test
     void keyOfAFailedEntryCanBeWrittenWhenTheDiskHasRoomAgain() {
-        try (var store = Stores.open(disk, environment, QUIET)) {
+        try (var store = Stores.open(disk.attach(), environment, QUIET)) {
             store.transact(tx -> put(tx, KEY, "old"));
             disk.full(true);
             assertThatThrownBy(() -> store.transact(tx -> put(tx, KEY, "lost")))

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,7 +58,7 @@ final class FailingDiskTest {
 
     @Test
     void K14_diskThatIsNearlyFullStopsWritesForCertainAndKeepsReads() {
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             write(store, "before");
             disk.low(true);
             assertFails(Failure.DISK_FULL, () -> write(store, "full"));
@@ -71,7 +72,7 @@ final class FailingDiskTest {
 
     @Test
     void K14_fullDiskStopsWritesAndHealsWithWhatBecameOfTheOneInDoubt() {
-        try (var store = Stores.open(disk, environment);
+        try (var store = Stores.open(disk.attach(), environment);
                 var watch = store.watch(KeyRange.all(SPACE))) {
             write(store, "before");
             disk.full(true);
@@ -100,7 +101,7 @@ final class FailingDiskTest {
             assertThat(watch.await(Duration.ofMinutes(1))).isTrue();
             assertThat(count(store)).isEqualTo(6);
         }
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             assertThat(has(store, "happened")).isTrue();
             assertThat(has(store, "refused")).isFalse();
             assertThat(count(store)).isEqualTo(6);
@@ -109,7 +110,7 @@ final class FailingDiskTest {
 
     @Test
     void diskThatFailsOtherwiseStopsWritesUntilTheStoreIsOpenedAgain() {
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             write(store, "before");
             disk.failing(true);
             assertFails(Failure.OUTCOME_UNKNOWN, () -> write(store, "in doubt"));
@@ -117,7 +118,7 @@ final class FailingDiskTest {
             assertFails(Failure.UNAVAILABLE, () -> write(store, "later"));
             assertThat(has(store, "before")).isTrue();
         }
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             write(store, "after");
             assertThat(has(store, "later")).isFalse();
             assertThat(has(store, "before")).isTrue();
@@ -127,7 +128,7 @@ final class FailingDiskTest {
     @Test
     void K14_loadOnAFullDiskIsRefusedAndLeavesNothing() {
         var range = KeyRange.prefix(SPACE, Tuple.of("loaded"));
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             try (var load = store.bulkLoad(List.of(range))) {
                 load.put(SPACE.key("loaded", 1), new byte[1]);
                 disk.full(true);
@@ -143,7 +144,7 @@ final class FailingDiskTest {
 
     @Test
     void K14_readThatFailsItsChecksumStopsTheStore() {
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             write(store, "before");
             disk.rotten(true);
             assertFails(Failure.CORRUPT, () -> has(store, "before"));

@@ -74,7 +74,7 @@ final class FormatFixture {
     }
 
     /**
-     * Writes the data that format 3 has added: consecutive deleted keys with a stored tombstone
+     * Writes consecutive deleted keys with a stored tombstone
      * range.
      */
     static void writeGone(Store store) {

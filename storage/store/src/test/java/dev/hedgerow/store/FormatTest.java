@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Batch;
+import dev.hedgerow.disk.Batch;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stores of earlier releases. */
+/** The stored format stays readable, and other formats are rejected. */
 final class FormatTest {
     private static final StoreOptions FORGETFUL = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
     private final Environment environment = Environment.system();
@@ -49,19 +49,11 @@ final class FormatTest {
         }
     }
 
-    /** The resource was written by {@link FormatFixture#write} when the format was new. */
-    @Test
-    void storeKeptSinceFormatTwoIsRead() throws IOException {
-        unpack("store-format-2.zip");
-        try (var store = Stores.open(folder, environment, FORGETFUL)) {
-            FormatFixture.check(store);
-        }
-    }
 
-    /** Also contains the data of {@link FormatFixture#writeGone}. */
+    /** The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}. */
     @Test
-    void storeKeptSinceFormatThreeIsRead() throws IOException {
-        unpack("store-format-3.zip");
+    void storeKeptSinceFormatFourIsRead() throws IOException {
+        unpack("store-format-4.zip");
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
@@ -84,24 +76,6 @@ final class FormatTest {
         return resource;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void storeOfAnEarlierFormatIsReadAndIsOfTheNewFormatFromThenOn(int format) {
-        try (var store = Stores.open(folder, environment)) {
-            store.transact(tx -> {
-                tx.put(new Subspace(100, "test").key(1), new byte[] {1});
-                return true;
-            });
-        }
-        setFormat(format);
-        try (var store = Stores.open(folder, environment);
-                var now = store.snapshot()) {
-            assertThat(now.get(new Subspace(100, "test").key(1))).isPresent();
-        }
-        try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
-            assertThat(storage.read(StorageFormat.FORMAT)).hasValue(bytes(StoreFolder.FORMAT));
-        }
-    }
 
     private void setFormat(int format) {
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
@@ -115,20 +89,21 @@ final class FormatTest {
         return ByteBuffer.allocate(4).putInt(format).array();
     }
 
-    @Test
-    void newerFormatIsRefusedAndNothingIsTouched() throws IOException {
+    @ParameterizedTest
+@ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
+void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
         Stores.open(folder, environment).close();
-        setFormat(StoreFolder.FORMAT + 1);
-        assertNewer();
-        Files.writeString(folder.resolve("FORMAT"), "hedgerow store 4\n");
+        setFormat(format);
+        assertRefused(format);
+        Files.writeString(folder.resolve("FORMAT"), "hedgerow store " + format + "\n");
         Files.delete(folder.resolve("CURRENT"));
-        assertNewer();
+        assertRefused(format);
         assertThat(folder.resolve("CURRENT")).doesNotExist();
     }
 
-    private void assertNewer() {
+    private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
-                .hasMessageContaining("has format 4, and this release reads formats 1 to 3")
+                .hasMessageContaining("has format %d, and this release reads format 4".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

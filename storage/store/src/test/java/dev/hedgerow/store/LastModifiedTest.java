@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -13,7 +14,7 @@ final class LastModifiedTest {
     private static final KeyRange RANGE = KeyRange.below(SPACE, Tuple.of("watched"));
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
 
     @AfterEach
     void close() {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
@@ -24,7 +25,7 @@ final class PowerLossTest {
     }
 
     private int keysAfterPowerLoss(MemoryDisk disk) {
-        try (var store = Stores.open(disk, environment)) {
+        try (var store = Stores.open(disk.attach(), environment)) {
             for (int i = 0; i < 20; i++) {
                 Key key = SPACE.key(i);
                 store.transact(tx -> {
@@ -34,7 +35,7 @@ final class PowerLossTest {
             }
             disk.crash(random);
         }
-        try (var store = Stores.open(disk, environment);
+        try (var store = Stores.open(disk.attach(), environment);
                 var snapshot = store.snapshot()) {
             return snapshot.scan(KeyRange.all(SPACE), 100, Reader.Direction.ASCENDING).size();
         }

@@ -82,6 +82,16 @@ final class BoundariesTest {
             onlyIn("io.netty..", "dev.hedgerow.dynamodb.http..");
 
     @ArchTest
+    static final ArchRule CODE_LOGS_THROUGH_SYSTEM_LOGGER =
+            noClasses()
+                    .that()
+                    .haveNameNotMatching("dev.hedgerow.(server.node.Logs([$].*)?|kernel.LogLevels)")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("java.util.logging..", "org.slf4j..")
+                    .because("only the classes that configure the logging backend may know it");
+
+    @ArchTest
     static final ArchRule EVERY_PACKAGE_IS_NULL_MARKED =
             classes()
                     .should(

@@ -30,7 +30,7 @@ final class HttpBench implements Benchmark {
             side.load(graph, Files.readString(file));
             queryBench.inProcess(side, graph, report);
             report.doing("starting %s", DistributionFolder.folder());
-            try (var node = NodeProcess.start(data)) {
+            try (var node = MeasuredNode.start(data)) {
                 report.line(
                         "first start, without data: %.0f ms, %d MiB resident",
                         node.startMillis(), node.residentMebibytes());
@@ -44,7 +44,7 @@ final class HttpBench implements Benchmark {
         restarts(data, queryBench, report);
     }
 
-    private static void fill(NodeProcess node, Path file, Report report) {
+    private static void fill(MeasuredNode node, Path file, Report report) {
         report.doing("loading over HTTP");
         var client = node.client();
         var _ = client.graphs().create(GRAPH, SocialGraph.SCHEMA);
@@ -69,7 +69,7 @@ final class HttpBench implements Benchmark {
         var starts = new long[STARTS];
         long resident = 0;
         for (int i = 0; i < STARTS; i++) {
-            try (var node = NodeProcess.start(data)) {
+            try (var node = MeasuredNode.start(data)) {
                 starts[i] = (long) (node.startMillis() * 1e6);
                 queryBench.askOnce(node);
                 resident = node.residentMebibytes();

@@ -13,10 +13,10 @@ final class HttpWrites {
     private static final int WRITERS = 32;
     private static final long PATIENCE_MILLIS = 60_000;
 
-    private final NodeProcess node;
+    private final MeasuredNode node;
     private final AtomicLong numbers = new AtomicLong(1_000_000);
 
-    HttpWrites(NodeProcess node) {
+    HttpWrites(MeasuredNode node) {
         this.node = node;
     }
 

@@ -79,7 +79,7 @@ final class QueryBench {
         report.line("in process, %s: %s, %.3f ms of processors", name, latencySamples, each);
     }
 
-    void overHttp(NodeProcess node, EmbeddedNode side, Graph open, Report report)
+    void overHttp(MeasuredNode node, EmbeddedNode side, Graph open, Report report)
             throws InterruptedException {
         overHttp(NODE, node, (httpConnection, _) -> lookUp(httpConnection), report);
         for (var question : CYPHER.entrySet()) {
@@ -102,7 +102,7 @@ final class QueryBench {
      */
     private void compareWithInProcess(
             Map.Entry<String, String> question,
-            NodeProcess node,
+            MeasuredNode node,
             Runnable inProcess,
             Report report) {
         var http = new ArrayList<Long>();
@@ -139,7 +139,7 @@ final class QueryBench {
     }
 
     private static void overHttp(
-            String name, NodeProcess node, HttpLoad.Request request, Report report)
+            String name, MeasuredNode node, HttpLoad.Request request, Report report)
             throws InterruptedException {
         report.doing("over HTTP: %s", name);
         var _ = HttpLoad.of(node, 1, WARM_NANOS, WARM, request);
@@ -163,7 +163,7 @@ final class QueryBench {
     }
 
     /** Executes one query and reads its result. */
-    void askOnce(NodeProcess node) {
+    void askOnce(MeasuredNode node) {
         try (var httpConnection = new HttpConnection(node.address())) {
             ask(httpConnection, SocialGraph.LOOKUP);
         }

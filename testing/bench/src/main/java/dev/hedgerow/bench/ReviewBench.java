@@ -36,7 +36,7 @@ final class ReviewBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
-        try (var node = NodeProcess.start(folder.resolve("data"));
+        try (var node = MeasuredNode.start(folder.resolve("data"));
                 var http = HttpClient.newHttpClient()) {
             var requests = new Requests(http, node);
             report.doing("loading");
@@ -69,7 +69,7 @@ final class ReviewBench implements Benchmark {
         }
     }
 
-    private static void fill(NodeProcess node, Requests requests, Path folder)
+    private static void fill(MeasuredNode node, Requests requests, Path folder)
             throws IOException, InterruptedException {
         Path file = folder.resolve("people.jsonl");
         Files.writeString(file, PEOPLE.nodes(0, PEOPLE.count()) + PEOPLE.edges(0, PEOPLE.edges()));
@@ -89,13 +89,13 @@ final class ReviewBench implements Benchmark {
                         .watch(node.client().graph(GRAPH).warm().id(), _ -> {});
     }
 
-    private static void load(NodeProcess node, String branch, Path file) {
+    private static void load(MeasuredNode node, String branch, Path file) {
         var load = new Load(branch, List.of(), List.of(), List.of(file), "people", null);
         var _ = node.client().graph(GRAPH).load(load, Load.Listener.NONE);
     }
 
     private static void change(
-            NodeProcess node, Requests requests, Path folder, String branch, int round)
+            MeasuredNode node, Requests requests, Path folder, String branch, int round)
             throws IOException, InterruptedException {
         requests.send(
                 "POST",
@@ -108,7 +108,7 @@ final class ReviewBench implements Benchmark {
         load(node, branch, file);
     }
 
-    private record Requests(HttpClient http, NodeProcess node) {
+    private record Requests(HttpClient http, MeasuredNode node) {
         private HttpRequest request(String method, String path, String body) {
             URI url = node.address().url().resolve(path);
             return HttpRequest.newBuilder(url)

@@ -9,7 +9,7 @@ import dev.hedgerow.simulation.cluster.ClusterNode;
 import dev.hedgerow.simulation.cluster.NodeProcess;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -71,7 +71,7 @@ public final class ClusterMachine {
         disk.latency(Duration.ofNanos(random.nextInt(3) == 0 ? 0 : random.nextLong(1_000_000)));
         var store =
                 Stores.open(
-                        disk,
+                        disk.attachWithoutLog(),
                         process.environment(),
                         options,
                         process.groups(log -> logs.apply(process.environment(), log)));

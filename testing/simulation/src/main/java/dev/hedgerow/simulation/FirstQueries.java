@@ -8,7 +8,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.WriteAccess;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class FirstQueries {
     /** Runs queries on an empty graph. */
     public static void run(String schema, List<QueryRequest> requests) {
         Environment environment = Environment.system();
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
             var graphs = new Graphs(store, environment);
             var graph = graphs.create(new CreateGraph("tenant", "first", schema, "test.pg", ""));
             var queries =

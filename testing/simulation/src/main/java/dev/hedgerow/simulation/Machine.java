@@ -3,7 +3,7 @@ package dev.hedgerow.simulation;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -50,7 +50,7 @@ public final class Machine {
 
     /** Opens the store with the present content of the disk. */
     public Store open() {
-        var opened = Stores.open(disk, node.environment(), options);
+        var opened = Stores.open(disk.attach(), node.environment(), options);
         store = opened;
         return opened;
     }

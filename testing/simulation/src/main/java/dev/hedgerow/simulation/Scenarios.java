@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation;
 
+import java.lang.System.Logger.Level;
+import dev.hedgerow.kernel.LogLevels;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
@@ -11,8 +13,6 @@ import dev.hedgerow.simulation.store.StoreScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Lists and runs all simulation scenarios. */
 public final class Scenarios {
@@ -30,12 +30,10 @@ public final class Scenarios {
                     new ConsistencyScenario(1),
                     new ConsistencyScenario(3));
 
-    /** A strong reference, because the JDK drops unused loggers together with their level. */
-    private static final Logger LOG = Logger.getLogger("dev.hedgerow");
 
     static {
         // these messages are about injected faults
-        LOG.setLevel(Level.OFF);
+        LogLevels.set("dev.hedgerow", Level.OFF);
     }
 
     private Scenarios() {}

@@ -154,7 +154,7 @@ final class MutantsTest {
         assertFails(
                 new Mutant("store.commit.Intent", "read.isAfter(stamp) &&", "false &&"),
                 SeveralGroupsTest.class,
-                "K15_readersAndFeedsWaitForAnIntentOfACommittedTransaction",
+                "K15_readersWaitForAnIntentOfACommittedTransaction",
                 "both rows");
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation;
 
+import dev.hedgerow.kernel.HedgerowException;
 import static dev.hedgerow.simulation.ThreeGroups.ROWS;
 import static dev.hedgerow.simulation.ThreeGroups.increment;
 import static dev.hedgerow.simulation.ThreeGroups.play;
@@ -14,9 +15,6 @@ import dev.hedgerow.kernel.Task;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Store.ChangePage;
-import dev.hedgerow.store.Store.ChangePosition;
-import dev.hedgerow.store.Store.RowChange;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.TransactionOptions;
 import java.nio.ByteBuffer;
@@ -31,47 +29,18 @@ final class SeveralGroupsTest {
     private static final TransactionOptions ONCE = TransactionOptions.DEFAULT.withAttempts(1);
 
     @Test
-    void K15_readersAndFeedsWaitForAnIntentOfACommittedTransaction() {
+    void K15_readersWaitForAnIntentOfACommittedTransaction() {
         play(groups -> {
-            var start = ChangePosition.after(increment(groups.store(0), 1));
+            increment(groups.store(0), 1);
             groups.holdAfter(1, 1);
             increment(groups.store(0), 0, 100);
             var read = groups.call(() -> rowValues(groups.store(2), 0, 100));
-            var feed = groups.call(() -> groups.store(1).changes(rows(0, 300), start, 10));
             groups.sleep(100);
             groups.release();
             assertThat(read.await()).as("both rows").containsExactly(1L, 1L);
-            assertThat(feed.await().changes())
-                    .extracting(RowChange::key)
-                    .containsExactly(ROWS.key(0), ROWS.key(100));
         });
     }
 
-    @Test
-    void K15_feedHasCommitOrderAndContinuesOnAnyNodeAfterAMove() {
-        play(groups -> {
-            var position = ChangePosition.after(increment(groups.store(0), 1));
-            increment(groups.store(0), 200);
-            increment(groups.store(1), 0, 100, 201);
-            groups.store(2).move(List.of(rows(50, 250)), 2);
-            groups.store(2)
-                    .transact(tx -> {
-                        tx.delete(ROWS.key(100));
-                        return true;
-                    });
-            var changes = new ArrayList<RowChange>();
-            for (int node = 0; node < 3; node++) {
-                ChangePage page = groups.store(node).changes(rows(0, 300), position, 2);
-                changes.addAll(page.changes());
-                position = page.next();
-            }
-            assertThat(changes)
-                    .extracting(change -> change.key().tuple().number(0))
-                    .containsExactly(200L, 0L, 100L, 201L, 100L);
-            assertThat(changes.getLast().value()).isEmpty();
-            assertThat(position.key()).isEmpty();
-        });
-    }
 
     @Test
     void K15_anotherNodeFinishesACommitWhoseCoordinatorHasCrashed() {
@@ -385,6 +354,76 @@ final class SeveralGroupsTest {
             groups.release();
             groups.sleep(5_000);
             assertThat(groups.entries(0)).as("one deletion").isEqualTo(entries + 1);
+        });
+    }
+
+    @Test
+    void K4_T6_readOfAllGroupsSeesEveryAcknowledgedWrite() {
+        play(groups -> {
+            IntStream.range(0, 3).forEach(node -> increment(groups.store(node), 100 * node));
+            for (int node = 0; node < 3; node++) {
+                assertThat(rowValues(groups.store(node), 0, 100, 200)).containsOnly(1L);
+            }
+        });
+    }
+
+    @Test
+    void T6_scanOfHundredRowsConfirmsTheirGroupOnce() {
+        play(groups -> {
+            increment(groups.store(2), IntStream.range(200, 300).toArray());
+            try (var snapshot = groups.store(0).snapshot()) {
+                assertThat(value(snapshot, 200)).isEqualTo(1);
+                groups.cluster().crash(groups.node(1));
+                groups.cluster().crash(groups.node(2));
+                assertThat(snapshot.scan(rows(200, 300), 200, Reader.Direction.ASCENDING))
+                        .hasSize(100);
+            }
+        });
+    }
+
+    @Test
+    void T6_nodeThatMissesAWriteFailsWithinFiveSecondsAndNeverAnswersStale() {
+        play(groups -> {
+            groups.cluster().cutLog(groups.node(0), 1);
+            groups.cluster().cutLog(groups.node(0), 2);
+            increment(groups.store(1), 100);
+            increment(groups.store(2), 200);
+            try (var snapshot = groups.store(0).snapshot()) {
+                Duration took =
+                        groups.time(() ->
+                                assertThatThrownBy(() -> snapshot.scan(rows(0, 300), 10, Reader.Direction.ASCENDING))
+                                        .isInstanceOf(HedgerowException.class));
+                assertThat(took).as("one deadline for both groups").isLessThan(Duration.ofMillis(5_500));
+            }
+            assertThat(rowValues(groups.store(0), 99)).as("another group").containsExactly(3L);
+        });
+    }
+
+    @Test
+    void T6_rowIsReportedMissingOnlyAfterItsGroupIsConfirmed() {
+        play(groups -> {
+            groups.cluster().cutLog(groups.node(0), 2);
+            increment(groups.store(2), 250);
+            assertThatThrownBy(() -> rowValues(groups.store(0), 250))
+                    .isInstanceOf(HedgerowException.class);
+            groups.cluster().repair();
+            assertThat(rowValues(groups.store(0), 250, 251)).containsExactly(1L, 0L);
+        });
+    }
+
+    @Test
+    void K10_T6_movedRangeIsReadFromItsNewOwner() {
+        play(groups -> {
+            increment(groups.store(1), 100);
+            assertThat(rowValues(groups.store(0), 100)).containsExactly(1L);
+            groups.store(1).move(List.of(rows(100, 150)), 2);
+            groups.store(0).catchUp();
+            groups.cluster().cutLog(groups.node(0), 2);
+            increment(groups.store(2), 100);
+            var read = groups.call(() -> rowValues(groups.store(0), 100));
+            groups.sleep(100);
+            groups.cluster().repair();
+            assertThat(read.await()).as("the write to the new owner").containsExactly(2L);
         });
     }
 }

@@ -127,6 +127,13 @@ final class ThreeGroups {
         outside.clock().sleep(Duration.ofMillis(millis));
     }
 
+    /** The simulated time that the work takes. */
+    Duration time(Runnable work) {
+        long start = outside.clock().nanos();
+        work.run();
+        return Duration.ofNanos(outside.clock().nanos() - start);
+    }
+
     long entries(int group) {
         return appended[group];
     }

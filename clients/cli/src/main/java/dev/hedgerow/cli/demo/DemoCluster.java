@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.client.Address;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,19 +47,15 @@ final class DemoCluster implements DemoNodes {
         NodeProcess first = node(1);
         first.foundCluster(ADDRESS);
         nodes.add(first);
-        HedgerowClient member = first.start();
+        HedgerowClient member = first.startReady(DemoNodes.PATIENCE);
         var starting = new ArrayList<Task<?>>();
         for (int i = 2; i <= COUNT; i++) {
             NodeProcess joining = node(i);
             nodes.add(joining);
-            joining.joinWith(
-                    ADDRESS,
-                    Map.of(
-                            "HEDGEROW_JOIN",
-                            first.url(),
-                            "HEDGEROW_JOIN_TOKEN",
-                            member.cluster().createToken().token()));
-            starting.add(Task.start(environment.threads(), "demo-node-" + i, joining::start));
+            joining.addFlags(ADDRESS);
+joining.set("HEDGEROW_JOIN", first.url());
+joining.set("HEDGEROW_JOIN_TOKEN", member.cluster().createToken().token());
+            starting.add(Task.start(environment.threads(), "demo-node-" + i, () -> joining.startReady(DemoNodes.PATIENCE)));
         }
         starting.forEach(Task::await);
         demoOutput.line("Three nodes form a cluster after %s:".formatted(demoOutput.since(begun)));
@@ -131,6 +127,6 @@ final class DemoCluster implements DemoNodes {
     @Override
     public void stop() {
         nodes.forEach(NodeProcess::terminate);
-        nodes.forEach(NodeProcess::stop);
+        nodes.forEach(NodeProcess::close);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
@@ -111,7 +112,7 @@ final class FailoverSteps {
             throw new IllegalStateException("no node was killed");
         }
         long begun = demoOutput.now();
-        Graph own = node.start().graph(graph).show();
+        Graph own = node.startReady(DemoNodes.PATIENCE).graph(graph).show();
         demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), node.url()));
         Table table = Table.of("", "HEAD", "HOLDS");
         Graph others = cluster.client().graph(graph).show();

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
@@ -26,7 +27,7 @@ final class SingleNode implements DemoNodes {
     @Override
     public HedgerowClient start() {
         long begun = demoOutput.now();
-        HedgerowClient client = process.start();
+        HedgerowClient client = process.startReady(DemoNodes.PATIENCE);
         demoOutput.line(
                 "A node started in %s: %s, process %d"
                         .formatted(demoOutput.since(begun), process.url(), process.pid()));
@@ -44,11 +45,11 @@ final class SingleNode implements DemoNodes {
     }
 
     private void kill(String name) {
-        Graph before = process.client().graph(name).show();
+        Graph before = process.client(DemoNodes.PATIENCE).graph(name).show();
         long pid = process.pid();
         process.kill();
         long begun = demoOutput.now();
-        HedgerowClient node = process.start();
+        HedgerowClient node = process.startReady(DemoNodes.PATIENCE);
         demoOutput.line(
                 "killed process %d; up again in %s".formatted(pid, demoOutput.since(begun)));
         Graph after = node.graph(name).show();
@@ -70,7 +71,7 @@ final class SingleNode implements DemoNodes {
 
     @Override
     public void stop() {
-        process.stop();
+        process.close();
     }
 
     @Override

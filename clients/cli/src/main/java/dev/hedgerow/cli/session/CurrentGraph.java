@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 /**
  * The graph that {@code .} stands for: {@code HEDGEROW_GRAPH}, or the graph that {@code hedgerow
  * use} has set for the node. The file {@code ~/.hedgerow/graph} has a line {@code URL
- * GRAPH[@BRANCH]} for each node. A line without a URL, which earlier versions wrote, applies to all
- * other nodes.
+ * GRAPH[@BRANCH]} for each node.
  */
 public final class CurrentGraph {
     /** The argument that stands for the current graph. */
@@ -38,19 +37,17 @@ public final class CurrentGraph {
             return Optional.of(given);
         }
         String prefix = node.get() + " ";
-        List<String> lines = lines();
-        return lines.stream()
+        return lines().stream()
                 .filter(line -> line.startsWith(prefix))
                 .map(line -> line.substring(prefix.length()))
-                .findFirst()
-                .or(() -> lines.stream().filter(line -> line.indexOf(' ') < 0).findFirst());
+                .findFirst();
     }
 
     /** Sets the current graph of the node, or none. */
     public void use(Optional<GraphAddress> view) {
         String prefix = node.get() + " ";
         var lines = new ArrayList<String>(lines());
-        lines.removeIf(line -> line.startsWith(prefix) || line.indexOf(' ') < 0);
+        lines.removeIf(line -> line.startsWith(prefix) );
         view.ifPresent(set -> lines.add(prefix + set.address()));
         try {
             Files.createDirectories(file().resolveSibling(""));

@@ -95,7 +95,7 @@ public final class Enqueue {
                 .map(entry -> new OperationId(entry.tuple().string(0)))
                 .map(id -> {
                     var work = Records.require(transaction, id).work();
-                    if (!Types.isOf(type, work.kind()) || !work.request().equals(request)) {
+                    if (!type.kind().equals(work.kind()) || !work.request().equals(request)) {
                         throw reused(id, origin);
                     }
                     return id;

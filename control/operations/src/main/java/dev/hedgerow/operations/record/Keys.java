@@ -188,10 +188,6 @@ public final class Keys {
         return below(TENANT_OPEN, tenant);
     }
 
-    /** Exists when every operation is in the indexes of its tenant. */
-    public static Key tenantsIndexed() {
-        return SPACE.key(TENANTS_INDEXED);
-    }
 
     /**
      * The operation id at the end of a key of the queue, a timer, a lease, a target queue or a

@@ -53,22 +53,17 @@ public final class OperationQueries {
             Page.Request page) {
         KeyRange range;
         Function<OperationId, Key> key;
-        if (reader.get(Keys.tenantsIndexed()).isEmpty()) {
-            // a store of an earlier version, whose index is incomplete
-            range = Keys.records();
-            key = Keys::record;
-        } else if (selection == Selection.IN_FLIGHT) {
+        if (selection == Selection.IN_FLIGHT) {
             range = Keys.tenantOpen(tenant);
             key = id -> Keys.tenantOpen(tenant, id);
         } else {
             range = Keys.tenant(tenant);
             key = id -> Keys.tenant(tenant, id);
         }
-        Predicate<Operation> ofTenant = operation -> operation.origin().tenant().equals(tenant);
         return selected(
                 reader,
                 page.after().map(text -> range.before(key.apply(id(text)))).orElse(range),
-                ofTenant.and(selection::includes).and(requested),
+                operation -> selection.includes(operation) && requested.test(operation),
                 page.limit(),
                 last -> Keys.lastId(last).value());
     }
@@ -106,7 +101,8 @@ public final class OperationQueries {
         return new Page<>(found, Optional.of(cursor.apply(rest.to())));
     }
 
-    public static List<Operation> oldest(Reader reader, Optional<OperationId> after, int limit) {
+
+        public static List<Operation> oldest(Reader reader, Optional<OperationId> after, int limit) {
         KeyRange range = Keys.records();
         KeyRange rest = after.map(id -> range.after(Keys.record(id))).orElse(range);
         return reader.scan(rest, limit, Direction.ASCENDING).stream()

@@ -16,21 +16,13 @@ public final class Types {
     public Types(List<OperationType<?>> types) {
         for (OperationType<?> type : types) {
             Limits.name("operation kind", type.kind(), Limits.KIND_CHARS_MAX);
-            add(type.kind(), type);
-            type.formerKinds().forEach(former -> add(former, type));
+            if (byKind.put(type.kind(), type) != null) {
+throw new IllegalArgumentException("two operation types are " + type.kind());
+}
         }
     }
 
-    private void add(String kind, OperationType<?> type) {
-        if (byKind.put(kind, type) != null) {
-            throw new IllegalArgumentException("two operation types are " + kind);
-        }
-    }
 
-    /** Whether a stored kind belongs to the type. */
-    public static boolean isOf(OperationType<?> type, String kind) {
-        return type.kind().equals(kind) || type.formerKinds().contains(kind);
-    }
 
     public Set<String> kinds() {
         return Collections.unmodifiableSet(byKind.keySet());

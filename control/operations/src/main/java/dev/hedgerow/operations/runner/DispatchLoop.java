@@ -3,7 +3,6 @@ package dev.hedgerow.operations.runner;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.OperationsContext;
-import dev.hedgerow.operations.record.TenantIndex;
 import dev.hedgerow.store.Store;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -23,7 +22,6 @@ public final class DispatchLoop implements Runnable, AutoCloseable {
     private final ExpiredLeases leases;
     private final Timers timers;
     private final DueSchedules dueSchedules;
-    private final TenantIndex tenants;
     private final Store.Watch watch;
     private Duration pause = Duration.ZERO;
 
@@ -38,7 +36,6 @@ public final class DispatchLoop implements Runnable, AutoCloseable {
         this.leases = leases;
         this.timers = timers;
         this.dueSchedules = dueSchedules;
-        this.tenants = new TenantIndex(operationsContext.store());
         this.watch = operationsContext.store().watch(Keys.wakes());
     }
 
@@ -54,7 +51,6 @@ public final class DispatchLoop implements Runnable, AutoCloseable {
     private void runOnce() {
         pause = OperationsRunner.RENEWAL;
         try {
-            tenants.complete();
             leases.check();
             Stream.concat(timers.fire().stream(), dueSchedules.take().stream())
                     .min(Comparator.naturalOrder())

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.snapshot;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.table.GraphTables;
@@ -21,8 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -34,7 +33,7 @@ import java.util.zip.CRC32C;
  * store that lost the end of its log can use a commit timestamp again.
  */
 public final class SnapshotFolder {
-    private static final Logger LOG = Logger.getLogger(SnapshotFolder.class.getName());
+    private static final System.Logger LOG = System.getLogger(SnapshotFolder.class.getName());
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
@@ -185,7 +184,7 @@ public final class SnapshotFolder {
                                     file))
                     : Optional.empty();
         } catch (HedgerowException e) {
-            LOG.log(Level.FINE, "A file with a graph is not used", e);
+            LOG.log(Level.DEBUG, "A file with a graph is not used", e);
             return Optional.empty();
         }
     }

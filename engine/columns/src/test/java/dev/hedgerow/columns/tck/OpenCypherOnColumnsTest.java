@@ -12,7 +12,7 @@ import dev.hedgerow.cypher.tck.ScenarioGraph;
 import dev.hedgerow.cypher.tck.ScenarioRunner;
 import dev.hedgerow.cypher.tck.TestSuite;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
 import java.io.IOException;
 import java.util.Map;
@@ -55,7 +55,7 @@ class OpenCypherOnColumnsTest {
     void scenariosThatFitASchemaPass() throws IOException {
         TestSuite suite = TestSuite.read();
         Environment environment = Environment.system();
-        try (var store = Stores.open(new MemoryDisk(environment.clock()), environment)) {
+        try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
             var place = new StoredGraph.Place(store, environment);
             suite.scenarios().parallelStream().forEach(each -> run(suite, each, place));
         }

@@ -1,5 +1,7 @@
 package dev.hedgerow.files.parquet;
 
+import java.lang.System.Logger.Level;
+import dev.hedgerow.kernel.LogLevels;
 import dev.hardwood.InputFile;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
@@ -17,17 +19,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a Parquet file; see {@link dev.hedgerow.files.Parquet}. */
 public final class ParquetSource implements RowSource {
-    /** Without this, Hardwood prints which instructions of the processor it uses. */
-    private static final Logger LOG = Logger.getLogger("dev.hardwood");
-
     static {
-        LOG.setLevel(Level.WARNING);
+// at INFO, Hardwood prints which CPU instructions it uses
+LogLevels.set("dev.hardwood", Level.WARNING);
     }
 
     private final Path file;

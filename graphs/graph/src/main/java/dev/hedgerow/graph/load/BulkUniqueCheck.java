@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -11,7 +12,6 @@ import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;

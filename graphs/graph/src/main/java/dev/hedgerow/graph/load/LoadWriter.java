@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadLimits;
@@ -13,7 +14,6 @@ import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.nio.charset.StandardCharsets;

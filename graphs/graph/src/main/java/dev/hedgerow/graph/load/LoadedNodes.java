@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.index.IndexBackfill;
@@ -14,7 +15,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;

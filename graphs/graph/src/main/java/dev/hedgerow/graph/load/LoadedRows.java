@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -13,7 +14,6 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Reader.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

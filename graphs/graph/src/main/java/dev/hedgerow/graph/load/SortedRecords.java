@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.SpillFile;
 import dev.hedgerow.store.SpillFile.Section;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -12,7 +13,6 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -12,7 +13,6 @@ import dev.hedgerow.graph.merge.ThreeWayMerge.Versions;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.IdentityHashMap;
 import java.util.Iterator;

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.BulkLoadSink;
@@ -18,7 +19,6 @@ import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;

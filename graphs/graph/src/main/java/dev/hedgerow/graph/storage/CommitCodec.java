@@ -115,11 +115,10 @@ public final class CommitCodec {
     }
 
     /**
-     * Whether the commit is a merge that can have kept a row; entries without the value are not.
+     * Whether the commit is a merge that can have kept a row.
      */
     public static boolean isSettled(Entry entry) {
-        Tuple value = entry.tuple();
-        return value.size() > 6 && value.bool(6);
+        return entry.tuple().bool(6);
     }
 
     static CommitTimestamp stamp(Key commit) {

@@ -20,7 +20,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -38,7 +38,7 @@ final class BranchRetentionTest {
 
     private final Environment environment = Environment.system();
     private final Store store =
-            Stores.open(new MemoryDisk(environment.clock()), environment, FORGETFUL);
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment, FORGETFUL);
     private final Graphs graphs = new Graphs(store, environment);
     private final Graph graph =
             graphs.create(

@@ -1,21 +1,20 @@
 package dev.hedgerow.server.dynamodb;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.dynamodb.Observer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@code hedgerow_dynamodb_requests_seconds} by operation, status and error, and log messages for
  * failed and slow requests.
  */
 final class RequestMeters implements Observer {
-    private static final Logger LOG = LoggerFactory.getLogger("dev.hedgerow.requests");
+    private static final System.Logger LOG = System.getLogger("dev.hedgerow.requests");
     private static final Duration SLOW = Duration.ofSeconds(1);
-    private static final String LINE = "DynamoDB {} {} {} {} ms, request {}";
+    private static final String LINE = "DynamoDB %s %s %s %s ms, request %s";
     private static final int OURS = 500;
     private static final Duration[] BUCKETS = {
         Duration.ofNanos(250_000),
@@ -44,11 +43,11 @@ final class RequestMeters implements Observer {
             String request, String operation, int status, String error, Duration took) {
         timers.computeIfAbsent(new Kind(operation, status, error), this::timer).record(took);
         if (status >= OURS) {
-            LOG.warn(LINE, operation, status, error, took.toMillis(), request);
+            LOG.log(Level.WARNING, LINE.formatted(operation, status, error, took.toMillis(), request));
         } else if (took.compareTo(SLOW) > 0) {
-            LOG.info(LINE, operation, status, error, took.toMillis(), request);
-        } else if (LOG.isDebugEnabled()) {
-            LOG.debug(LINE, operation, status, error, took.toMillis(), request);
+            LOG.log(Level.INFO, LINE.formatted(operation, status, error, took.toMillis(), request));
+        } else if (LOG.isLoggable(Level.DEBUG)) {
+            LOG.log(Level.DEBUG, LINE.formatted(operation, status, error, took.toMillis(), request));
         }
     }
 

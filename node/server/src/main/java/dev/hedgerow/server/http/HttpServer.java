@@ -1,5 +1,6 @@
 package dev.hedgerow.server.http;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -32,12 +33,10 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** HTTP/1.1 server. Each call runs on a virtual thread. */
 public final class HttpServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
+    private static final System.Logger LOG = System.getLogger(HttpServer.class.getName());
     private static final int JETTY_THREADS = 8;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -205,10 +204,7 @@ public final class HttpServer implements AutoCloseable {
     public void close() {
         int left = admissionControl.drain(limits.timeouts().grace());
         if (left > 0) {
-            LOG.warn(
-                    "{} requests did not finish within {} and are broken off",
-                    left,
-                    limits.timeouts().grace());
+            LOG.log(Level.WARNING, "%s requests did not finish within %s and are broken off".formatted(left, limits.timeouts().grace()));
         }
         stop();
     }
@@ -220,7 +216,7 @@ public final class HttpServer implements AutoCloseable {
             awaitEmptySelectors();
             server.stop();
         } catch (Exception e) {
-            LOG.warn("the HTTP server did not stop cleanly", e);
+            LOG.log(Level.WARNING, "the HTTP server did not stop cleanly", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.http;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -22,8 +23,6 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes requests from Jetty to their handlers, and responses back.
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * timeouts and from answering probes.
  */
 final class JettyHandler extends Handler.Abstract.NonBlocking {
-    private static final Logger LOG = LoggerFactory.getLogger("dev.hedgerow.requests");
+    private static final System.Logger LOG = System.getLogger("dev.hedgerow.requests");
     private static final Duration SLOW = Duration.ofSeconds(1);
 
     private final HttpServer.Settings settings;
@@ -118,7 +117,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             outcome.disconnected = true;
             failure = e;
         } catch (RuntimeException | Error e) {
-            LOG.error("request {} could not be answered", line(request), e);
+            LOG.log(Level.ERROR, "request %s could not be answered".formatted(line(request)), e);
             failure = e;
         }
         // after that, request and response belong to the next call
@@ -215,7 +214,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
 
     private HedgerowException unexpected(Throwable e, Request request) {
         String id = ids.body();
-        LOG.error("request {} {} failed: {}", id, line(request), e, e);
+        LOG.log(Level.ERROR, "request %s %s failed: %s".formatted(id, line(request), e), e);
         return HedgerowException.of(
                 Failure.INTERNAL,
                 "An unexpected error, which is a bug in the node; its log has it as " + id,
@@ -225,7 +224,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static void writeProblem(ReplyWriter writer, HedgerowException e, Request request)
             throws IOException {
         if (e.failure().kind().ours() && e.getCause() != null) {
-            LOG.warn("{}: {}", line(request), e.getMessage(), e);
+            LOG.log(Level.WARNING, "%s: %s".formatted(line(request), e.getMessage()), e);
         }
         writer.fail(e);
     }
@@ -233,11 +232,11 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private void log(Request request, int status, Outcome outcome, Duration took) {
         String end = outcome.disconnected ? " (reader gone)" : "";
         if (status == 500) {
-            LOG.warn("{} {} {} ms{}", line(request), status, took.toMillis(), end);
+            LOG.log(Level.WARNING, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
         } else if (took.compareTo(SLOW) > 0) {
-            LOG.info("{} {} {} ms{}", line(request), status, took.toMillis(), end);
-        } else if (LOG.isDebugEnabled()) {
-            LOG.debug("{} {} {} ms{}", line(request), status, took.toMillis(), end);
+            LOG.log(Level.INFO, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+        } else if (LOG.isLoggable(Level.DEBUG)) {
+            LOG.log(Level.DEBUG, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.hedgerow.server.node;
 
+import java.lang.System.Logger.Level;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cypher.Cypher;
-import dev.hedgerow.dynamodb.ReadBarrier;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Capacity;
 import dev.hedgerow.fleet.Fleet;
@@ -15,7 +15,6 @@ import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadLimits;
-import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.HedgerowException;
@@ -39,11 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.logging.Logger;
 
 /** All components of a node except its servers. */
 public final class Node implements AutoCloseable {
-    private static final Logger LOG = Logger.getLogger(Node.class.getName());
+    private static final System.Logger LOG = System.getLogger(Node.class.getName());
     private static final String ZONE = "local";
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is refused from now on";
@@ -86,12 +84,12 @@ public final class Node implements AutoCloseable {
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         var queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
-        queries.removeFormerState();
+        queries.dropDeletedGraphs();
         tables =
                 new Tables(
                         store,
                         operations,
-                        ReadBarrier.NONE,
+                        
                         environment,
                         RegistryTables.of(fleet, operations));
         useCases =
@@ -129,7 +127,7 @@ public final class Node implements AutoCloseable {
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
                 useCases.fleet()::replaceLost,
-                () -> LOG.severe(DEPOSED));
+                () -> LOG.log(Level.ERROR, DEPOSED));
     }
 
     private Store store(NodeConfiguration configuration, Environment environment) {
@@ -148,12 +146,8 @@ public final class Node implements AutoCloseable {
         return volume;
     }
 
-    /**
-     * Does in the background what no request needs at once: loads the grammar of queries, for which
-     * the first query would wait, and frees disk space that an earlier version has reserved.
-     */
+    /** Loads the Cypher grammar in the background, so that the first query does not wait for it. */
     public void warmUp(Environment environment) {
-        var _ = environment.threads().start("placements", () -> fleet.activateReserved(volumeId));
         var _ = environment.threads().start("grammar", new Cypher(environment)::loadGrammar);
     }
 
@@ -164,8 +158,6 @@ public final class Node implements AutoCloseable {
     }
 
     private static Queries.Settings settings(NodeConfiguration configuration, Path files) {
-        // earlier versions kept a database file for each graph
-        DurableFiles.delete(files.resolve("graphs"));
         long heap = Runtime.getRuntime().maxMemory();
         return new Queries.Settings(
                 heap / 100 * configuration.queries().memory(),

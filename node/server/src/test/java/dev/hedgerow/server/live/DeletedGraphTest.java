@@ -80,20 +80,6 @@ class DeletedGraphTest {
         }
     }
 
-    @Test
-    void databaseFilesOfEarlierVersionsAreDeletedAtTheStart() throws IOException {
-        Path former;
-        try (var server = new LiveServer(folder)) {
-            former =
-                    Files.createDirectories(
-                            onVolume(server.data(), server.towns("kept")).resolve("1"));
-            Files.writeString(former.resolve("graph.lbug"), "x");
-        }
-        try (var server = new LiveServer(folder)) {
-            assertThat(former).doesNotExist();
-            assertThat(query(server, "kept")).isEqualTo(200);
-        }
-    }
 
     private static int query(LiveServer server, String graph) {
         var body = Map.of("cypher", "MATCH (t:Town) RETURN t");

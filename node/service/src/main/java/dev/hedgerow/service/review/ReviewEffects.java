@@ -1,5 +1,7 @@
 package dev.hedgerow.service.review;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.Graph;
@@ -18,11 +20,9 @@ import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.GraphQueryUseCases.Kind;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -36,16 +36,9 @@ public final class ReviewEffects {
             new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty());
 
     private final Queries queries;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Key, Kept> kept =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Key, Kept> eldest) {
-                    return size() > KEPT_MAX;
-                }
-            };
+    
+// maintenance runs on the calling thread, which keeps simulations deterministic
+private final Cache<Key, Kept> kept = Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
 
     private record Key(GraphId graph, String review) {}
 
@@ -62,7 +55,7 @@ public final class ReviewEffects {
             CommitTimestamp from = graph.head(merge.from());
             CommitTimestamp into = graph.head(merge.into());
             Optional<Effect> known =
-                    find(key)
+                    Optional.ofNullable(kept.getIfPresent(key))
                             .filter(each -> each.resolutions().equals(merge.resolutions()))
                             .map(Kept::effect)
                             .filter(each -> each.from().equals(from) && each.into().equals(into));
@@ -70,7 +63,7 @@ public final class ReviewEffects {
                 return known;
             }
             Effect effect = compute(graph, merge);
-            put(key, new Kept(merge.resolutions(), effect));
+            kept.put(key, new Kept(merge.resolutions(), effect));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -92,23 +85,7 @@ public final class ReviewEffects {
         }
     }
 
-    private Optional<Kept> find(Key key) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(kept.get(key));
-        } finally {
-            lock.unlock();
-        }
-    }
 
-    private void put(Key key, Kept result) {
-        lock.lock();
-        try {
-            kept.put(key, result);
-        } finally {
-            lock.unlock();
-        }
-    }
 
     private Effect compute(Graph graph, MergeRequest merge) {
         List<SchemaStep> schema;

@@ -182,7 +182,6 @@ public final class ReviewStore {
 
     private static Review decode(Reader.Entry entry) {
         Tuple row = entry.tuple();
-        boolean hasTitle = row.size() > 10;
         Optional<End> end =
                 row.isNull(7)
                         ? Optional.empty()
@@ -193,9 +192,9 @@ public final class ReviewStore {
                                         row.isNull(9)
                                                 ? Optional.empty()
                                                 : Optional.of(row.stamp(9)),
-                                        row.size() > 14 ? row.string(14) : ""));
+                                        row.string(14)));
         Optional<Return> back =
-                !hasTitle || row.isNull(11)
+                 row.isNull(11)
                         ? Optional.empty()
                         : Optional.of(
                                 new Return(
@@ -206,7 +205,7 @@ public final class ReviewStore {
                 entry.key().tuple().string(2),
                 row.string(0),
                 row.string(1),
-                hasTitle ? row.string(10) : Review.title(row.string(2), row.string(0)),
+                row.string(10),
                 row.string(2),
                 row.string(3),
                 Instant.ofEpochMilli(row.number(4)),

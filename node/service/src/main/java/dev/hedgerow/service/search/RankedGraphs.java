@@ -1,5 +1,7 @@
 package dev.hedgerow.service.search;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CatalogEntry;
 import dev.hedgerow.kernel.Clock;
@@ -11,11 +13,8 @@ import dev.hedgerow.service.GraphUseCases.Summary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -33,16 +32,9 @@ public final class RankedGraphs {
     private final Graphs graphs;
     private final Clock clock;
     private final Function<GraphId, Optional<Summary>> summary;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, Kept> kept =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Kept> eldest) {
-                    return size() > TENANTS_MAX;
-                }
-            };
+    
+// maintenance runs on the calling thread, which keeps simulations deterministic
+private final Cache<String, Kept> kept = Caffeine.newBuilder().maximumSize(TENANTS_MAX).executor(Runnable::run).build();
 
     private record Kept(List<Rank> ranks, Deadline until) {}
 
@@ -95,7 +87,7 @@ public final class RankedGraphs {
             after = Optional.of(page.getLast().name());
         }
         Duration time = Duration.ofNanos((clock.nanos() - begun) * KEPT_FACTOR);
-        put(tenant, new Kept(List.copyOf(ranks), clock.deadline(KEPT_MIN.plus(time))));
+        kept.put(tenant, new Kept(List.copyOf(ranks), clock.deadline(KEPT_MIN.plus(time))));
         return ranks;
     }
 
@@ -109,21 +101,8 @@ public final class RankedGraphs {
     }
 
     private Optional<Kept> find(String tenant) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(kept.get(tenant))
+        return Optional.ofNullable(kept.getIfPresent(tenant))
                     .filter(each -> !each.until().passed(clock));
-        } finally {
-            lock.unlock();
-        }
     }
 
-    private void put(String tenant, Kept ranks) {
-        lock.lock();
-        try {
-            kept.put(tenant, ranks);
-        } finally {
-            lock.unlock();
-        }
-    }
 }

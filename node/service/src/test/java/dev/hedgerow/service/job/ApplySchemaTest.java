@@ -29,7 +29,7 @@ import dev.hedgerow.operations.State;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;

@@ -17,7 +17,7 @@ import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.RunnerFailpoint;
 import dev.hedgerow.operations.State;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,10 +22,8 @@ import java.util.stream.Stream;
  */
 public final class StoreFolder {
     /** The format of this release. */
-    public static final int FORMAT = 3;
+    public static final int FORMAT = 4;
 
-    /** The oldest readable format. */
-    public static final int FORMAT_MIN = 1;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
@@ -84,18 +82,18 @@ public final class StoreFolder {
 
     /** Refuses data of a format that this release does not know. */
     public static void checkFormat(int format, String what) {
-        if (format < FORMAT_MIN || format > FORMAT) {
+        if (format != FORMAT) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "%s has format %d, and this release reads formats %d to %d; start the release that wrote it, or a newer one"
-                            .formatted(what, format, FORMAT_MIN, FORMAT));
+                    "%s has format %d, and this release reads format %d; start the release that wrote it"
+                            .formatted(what, format, FORMAT));
         }
     }
 
     /** Writes the format file, if it does not exist. */
     public static void mark(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
-        if (!Files.exists(file) || format(file) != FORMAT) {
+        if (!Files.exists(file) ) {
             write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
         }
     }

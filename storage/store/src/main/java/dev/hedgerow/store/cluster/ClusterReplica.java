@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.store.log.EntryLog.RemoteCommit;
 import dev.hedgerow.store.log.TransactionId;
 import dev.hedgerow.store.replica.StoredPosition;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import dev.hedgerow.store.log.TransactionId;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

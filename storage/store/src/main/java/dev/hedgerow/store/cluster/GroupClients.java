@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.replica.Replica;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.hedgerow.store.gc;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Batch;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.RetainedVersions;
 import java.util.ArrayList;
 

@@ -5,8 +5,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.EntryLog.Position;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Batch;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,9 +46,9 @@ public record StoredPosition(Position entry, LogPosition log) {
     static void checkFormat(Storage storage) {
         Optional<Integer> found =
                 storage.read(StorageFormat.FORMAT).map(bytes -> ByteBuffer.wrap(bytes).getInt());
-        int format = found.orElse(StoreFolder.FORMAT_MIN);
-        StoreFolder.checkFormat(format, "The data");
-        if (found.isEmpty() || format < StoreFolder.FORMAT) {
+        if (found.isPresent()) {
+StoreFolder.checkFormat(found.get(), "The data");
+} else {
             var batch = new Batch();
             batch.put(
                     StorageFormat.FORMAT,

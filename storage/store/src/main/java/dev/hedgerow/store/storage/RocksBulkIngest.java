@@ -1,10 +1,11 @@
 package dev.hedgerow.store.storage;
 
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.sort.RunFiles;
-import dev.hedgerow.store.sort.SortBuffer;
-import dev.hedgerow.store.sort.SortedRun;
+import dev.hedgerow.disk.SortBuffer;
+import dev.hedgerow.disk.SortedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

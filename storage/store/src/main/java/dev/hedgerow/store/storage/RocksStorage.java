@@ -1,9 +1,13 @@
 package dev.hedgerow.store.storage;
 
+import dev.hedgerow.disk.Durability;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileStore;

@@ -1,8 +1,8 @@
 package dev.hedgerow.store.storage;
 
+import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import java.nio.file.Path;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;

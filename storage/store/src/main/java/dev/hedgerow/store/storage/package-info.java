@@ -1,8 +1,4 @@
-/**
- * Storage below the store: an ordered map with atomic batches. Two implementations pass the same
- * tests: {@code RocksStorage}, and {@code MemoryStorage} on a simulated disk that loses unsynced
- * data.
- */
+/** Implements {@link dev.hedgerow.disk.Storage} with RocksDB. */
 @NullMarked
 package dev.hedgerow.store.storage;
 

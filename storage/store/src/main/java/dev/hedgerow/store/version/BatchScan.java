@@ -6,7 +6,7 @@ import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

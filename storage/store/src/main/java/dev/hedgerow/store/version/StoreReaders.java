@@ -3,7 +3,7 @@ package dev.hedgerow.store.version;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

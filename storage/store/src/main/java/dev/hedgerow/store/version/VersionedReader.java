@@ -5,11 +5,10 @@ import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Store;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -232,31 +231,6 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 .orElse(List.of(range));
     }
 
-    /**
-     * The changes after a position, up to the timestamp of this reader. See {@link Store#changes}.
-     */
-    public Store.ChangePage changes(KeyRange range, Store.ChangePosition after, int limit) {
-        require(barrier.await(range));
-        var page = new ChangeBuffer(after, limit);
-        Storage.Cursor at = cursor();
-        for (at.seek(StorageFormat.beforeVersions(range.from().bytes()));
-                isOnEntry(at);
-                at.next()) {
-            byte[] here = at.key();
-            if (!StorageFormat.isData(here) || StorageFormat.compareKey(here, range.to()) >= 0) {
-                break;
-            }
-            byte[] stored = value(at);
-            CommitTimestamp written = written(here, stored);
-            Key key = StorageFormat.key(here);
-            if (written != null && !written.isAfter(commitTimestamp) && range.contains(key)) {
-                page.offer(
-                        new Store.RowChange(
-                                written, key, entry(key, written, stored).map(Entry::value)));
-            }
-        }
-        return page.upTo(commitTimestamp);
-    }
 
     private void ascend(
             KeyRange range, int limit, List<Entry> found, TombstoneRunDetector tombstoneRun) {

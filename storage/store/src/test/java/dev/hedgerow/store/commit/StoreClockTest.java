@@ -2,7 +2,7 @@ package dev.hedgerow.store.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.MovableClock;
 import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
@@ -107,7 +107,7 @@ final class StoreClockTest {
     @Test
     void commitTimestampsFollowTheTimeOfTheStore() {
         var disk = new MemoryDisk(machine);
-        try (var store = Stores.open(disk, machine.environment())) {
+        try (var store = Stores.open(disk.attach(), machine.environment())) {
             Instant before = store.time();
             machine.jumps(Duration.ofDays(40));
             store.transact(tx -> {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.sort;
 
+import dev.hedgerow.disk.SortBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Seeds;

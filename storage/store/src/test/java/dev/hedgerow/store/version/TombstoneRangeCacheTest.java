@@ -9,7 +9,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.MovableClock;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
@@ -59,7 +59,7 @@ final class TombstoneRangeCacheTest {
     private long next;
 
     private Store open() {
-        return Stores.open(disk, environment, OPTIONS);
+        return Stores.open(disk.attach(), environment, OPTIONS);
     }
 
     private static Key key(long number) {

@@ -1,5 +1,7 @@
 package dev.hedgerow.bench.cluster;
 
+import java.lang.System.Logger.Level;
+import dev.hedgerow.kernel.LogLevels;
 import dev.hedgerow.bench.ConcurrentLoad;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.kernel.Environment;
@@ -10,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /**
  * A process with one member of a group. It answers each line of its input with a line:
@@ -35,7 +35,7 @@ final class MemberMain {
 
     /** Expects the kind of the target, a folder, and the number of the member. */
     public static void main(String[] args) throws Exception {
-        Logger.getLogger("").setLevel(Level.SEVERE);
+        LogLevels.set("", Level.ERROR);
         Path folder = Path.of(args[1]);
         int number = Integer.parseInt(args[2]);
         Path rows = folder.resolve("rows");

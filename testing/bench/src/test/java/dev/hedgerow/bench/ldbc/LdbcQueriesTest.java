@@ -15,7 +15,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.io.ByteArrayInputStream;
@@ -44,7 +44,7 @@ class LdbcQueriesTest {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(1), 64 << 20);
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     private GraphData data;
     private ReferenceEngine reference;
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.simulation.disk;
 
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.DiskFaults;
+import dev.hedgerow.simulationruntime.DiskFaults;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

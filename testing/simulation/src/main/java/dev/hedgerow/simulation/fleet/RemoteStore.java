@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation.fleet;
 
-import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -10,7 +9,6 @@ import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Store.ChangePosition;
 import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -280,10 +278,6 @@ final class RemoteStore implements Store {
         throw near();
     }
 
-    @Override
-    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
-        throw near();
-    }
 
     @Override
     public List<Range> ranges() {

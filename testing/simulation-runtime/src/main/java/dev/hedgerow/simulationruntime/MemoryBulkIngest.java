@@ -1,8 +1,11 @@
-package dev.hedgerow.store.storage;
+package dev.hedgerow.simulationruntime;
 
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
-import dev.hedgerow.store.sort.SortBuffer;
-import dev.hedgerow.store.sort.SortedRun;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.SortBuffer;
+import dev.hedgerow.disk.SortedRun;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -11,12 +14,12 @@ import java.util.List;
  * Sorts rows in memory. They are written to the map in several batches, so that a simulated crash
  * can separate them.
  */
-public final class MemoryBulkIngest implements BulkIngest {
+final class MemoryBulkIngest implements BulkIngest {
     private static final int WRITE_ROWS = 50;
 
     private final Storage storage;
 
-    public MemoryBulkIngest(Storage storage) {
+    MemoryBulkIngest(Storage storage) {
         this.storage = storage;
     }
 

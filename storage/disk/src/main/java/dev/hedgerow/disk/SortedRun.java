@@ -1,6 +1,6 @@
-package dev.hedgerow.store.sort;
+package dev.hedgerow.disk;
 
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
+import dev.hedgerow.kernel.KeyedBytes;
 import java.util.Iterator;
 
 /** A sorted run, which can be read once. Closing it releases its space. */

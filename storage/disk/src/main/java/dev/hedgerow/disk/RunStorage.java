@@ -1,6 +1,8 @@
-package dev.hedgerow.store.sort;
+package dev.hedgerow.disk;
 
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
+
+
+import dev.hedgerow.kernel.KeyedBytes;
 import java.util.Iterator;
 
 /** Temporary storage for sorted runs. */

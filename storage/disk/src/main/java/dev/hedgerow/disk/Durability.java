@@ -1,4 +1,4 @@
-package dev.hedgerow.store.storage;
+package dev.hedgerow.disk;
 
 /** How writes survive a crash. */
 public enum Durability {

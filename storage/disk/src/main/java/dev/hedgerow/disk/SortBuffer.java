@@ -1,6 +1,6 @@
-package dev.hedgerow.store.sort;
+package dev.hedgerow.disk;
 
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
+import dev.hedgerow.kernel.KeyedBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -1,4 +1,4 @@
-package dev.hedgerow.store.storage;
+package dev.hedgerow.disk;
 
 import java.util.ArrayList;
 import java.util.List;

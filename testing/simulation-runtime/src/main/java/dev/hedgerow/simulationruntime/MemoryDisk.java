@@ -1,14 +1,14 @@
-package dev.hedgerow.store;
+package dev.hedgerow.simulationruntime;
 
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.DiskFaults;
+
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.storage.Batch;
-import dev.hedgerow.store.storage.BulkIngest;
-import dev.hedgerow.store.storage.Durability;
-import dev.hedgerow.store.storage.MemoryBulkIngest;
-import dev.hedgerow.store.storage.Storage;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Durability;
+
+import dev.hedgerow.disk.Storage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,7 +99,7 @@ public final class MemoryDisk extends DiskFaults {
      * Opens the disk for a storage without a write-ahead log. When its process ends, it loses the
      * newest writes.
      */
-    Storage attachWithoutLog() {
+    public Storage attachWithoutLog() {
         unsynced.clear();
         live.clear();
         live.putAll(durable);

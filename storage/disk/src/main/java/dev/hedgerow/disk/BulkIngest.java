@@ -1,7 +1,7 @@
-package dev.hedgerow.store.storage;
+package dev.hedgerow.disk;
 
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
-import dev.hedgerow.store.sort.RunStorage;
+import dev.hedgerow.kernel.KeyedBytes;
+
 import java.util.Iterator;
 import java.util.List;
 

@@ -1,4 +1,6 @@
-package dev.hedgerow.store.storage;
+package dev.hedgerow.disk;
+
+
 
 import java.nio.file.Path;
 import java.util.Optional;

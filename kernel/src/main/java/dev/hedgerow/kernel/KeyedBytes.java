@@ -1,0 +1,9 @@
+package dev.hedgerow.kernel;
+
+
+    /**
+     * A record with its key. The arrays must not be modified.
+     *
+     * @param key compared as unsigned bytes
+     */
+    public record KeyedBytes(byte[] key, byte[] value) {}
