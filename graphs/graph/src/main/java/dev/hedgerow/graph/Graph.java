@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
@@ -33,7 +34,7 @@ import java.util.Optional;
  */
 public final class Graph {
     private final GraphContext graphContext;
-    private final Graphs.CatalogEntry entry;
+    private final CatalogEntry entry;
     private final Writer writer;
     private final Loader loader;
     private final Branches branches;
@@ -45,7 +46,7 @@ public final class Graph {
     private final IndexBackfill indexBackfill;
     private final Differences differences;
 
-    Graph(GraphContext graphContext, Graphs.CatalogEntry entry) {
+    Graph(GraphContext graphContext, CatalogEntry entry) {
         this.graphContext = graphContext;
         this.entry = entry;
         this.writer = new Writer(graphContext);
@@ -67,7 +68,7 @@ public final class Graph {
     /**
      * The catalog entry at the time when the graph was opened. A later renaming does not change it.
      */
-    public Graphs.CatalogEntry entry() {
+    public CatalogEntry entry() {
         return entry;
     }
 
@@ -119,7 +120,7 @@ public final class Graph {
      * @return the number of rows that this call added
      */
     public long fillIndexes(String branch, FillProgress progress) {
-        return indexBackfill.fill(branch, progress);
+        return indexBackfill.fill(branch, progress::at);
     }
 
     /** Receives the progress of an index backfill. An exception from it ends the call. */
@@ -312,12 +313,12 @@ public final class Graph {
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
      *     LOCKED; TOKEN_REUSED
      */
-    public WriteOutcome restore(Branch.RestoreRequest request, MergeRequest.Progress progress) {
+    public WriteOutcome restore(RestoreRequest request, MergeRequest.Progress progress) {
         return restoration.restore(request, progress);
     }
 
     /** Previews a restore. Writes nothing. */
-    public LoadPreview previewRestore(Branch.RestoreRequest request) {
+    public LoadPreview previewRestore(RestoreRequest request) {
         return restoration.preview(request);
     }
 
@@ -385,4 +386,16 @@ public final class Graph {
             return graphContext.store().watch(KeyRange.single(head));
         }
     }
+
+
+    /**
+     * A graph in the catalog.
+     *
+     * @param name unique in its tenant
+     * @param created the commit that created it, the first of main
+     * @param actor who created it
+     */
+    public record CatalogEntry(
+            GraphId id, String tenant, String name, CommitTimestamp created, String actor) {}
+
 }

@@ -10,7 +10,6 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
@@ -53,7 +52,7 @@ public final class GraphView implements AutoCloseable {
 
     /** The newest commit in the view. */
     public CommitTimestamp commit() {
-        return Committer.head(branchOverlay);
+        return branchOverlay.head();
     }
 
     /** An address for exactly this state. It is valid while the store keeps the timestamp. */
@@ -105,7 +104,7 @@ public final class GraphView implements AutoCloseable {
      * similar size for two readers.
      */
     public List<RowRange> ranges(EntityType type) {
-        return RowBatches.ranges(branchOverlay, type);
+        return RowBatches.ranges(branchOverlay, type).stream().map(keys -> new RowRange(type, keys)).toList();
     }
 
     /**
@@ -114,7 +113,7 @@ public final class GraphView implements AutoCloseable {
      */
     public void each(RowRange range, List<RowField> parts, ColumnSink columnSink) {
         var rows = new RowProjector(range.type(), parts, columnSink);
-        try (var entryBatches = RowBatches.of(branchOverlay, range)) {
+        try (var entryBatches = RowBatches.of(branchOverlay, range.type(), range.keys())) {
             for (EntryBatch entryBatch = entryBatches.next();
                     entryBatch.size() > 0;
                     entryBatch = entryBatches.next()) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -40,15 +41,15 @@ public final class Graphs {
     private final Store store;
     private final Environment environment;
     private final Ids ids;
-    private final LoadLimits loads;
+    private final LoadRequest.Limits loads;
     private final SchemaVersions schemas = new SchemaVersions();
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
-        this(store, environment, LoadLimits.temporary());
+        this(store, environment, LoadRequest.Limits.temporary());
     }
 
-    public Graphs(Store store, Environment environment, LoadLimits loads) {
+    public Graphs(Store store, Environment environment, LoadRequest.Limits loads) {
         this.loads = loads;
         this.store = store;
         this.environment = environment.withTime(store::time);
@@ -300,15 +301,6 @@ public final class Graphs {
         return new CatalogEntry(id, row.string(0), row.string(1), row.stamp(3), row.string(2));
     }
 
-    /**
-     * A graph in the catalog.
-     *
-     * @param name unique in its tenant
-     * @param created the commit that created it, the first of main
-     * @param actor who created it
-     */
-    public record CatalogEntry(
-            GraphId id, String tenant, String name, CommitTimestamp created, String actor) {}
 
     /**
      * A request to create a graph.

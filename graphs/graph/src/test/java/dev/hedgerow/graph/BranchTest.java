@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -164,7 +165,7 @@ class BranchTest {
             assertThat(test.graphs.find("default", "folk").orElseThrow().id())
                     .isEqualTo(test.graph.id());
             assertThat(test.graphs.list("default", Optional.empty(), 10))
-                    .extracting(Graphs.CatalogEntry::name)
+                    .extracting(CatalogEntry::name)
                     .containsExactly("folk");
             assertThat(test.graphs.list("default", Optional.of("folk"), 10)).isEmpty();
 

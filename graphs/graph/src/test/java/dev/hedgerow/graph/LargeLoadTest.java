@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.storage.Layer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
 import dev.hedgerow.graph.storage.BranchKeys;
-import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -84,7 +84,7 @@ class LargeLoadTest {
      */
     private TestGraph large(StoreKind kind) {
         Path store = folder.resolve("large");
-        return new TestGraph(kind, store, SCHEMA, new LoadLimits(folder, -1, 2_000));
+        return new TestGraph(kind, store, SCHEMA, new LoadRequest.Limits(folder, -1, 2_000));
     }
 
     private TestGraph small(StoreKind kind) {
@@ -110,7 +110,7 @@ class LargeLoadTest {
                 boolean history = List.of("h", "l", "k", "m").contains(key.string(0));
                 boolean zero =
                         key.string(0).equals("c") && Arrays.equals(entry.value(), new byte[8]);
-                if (!history && !zero && BranchOverlay.isThere(entry)) {
+                if (!history && !zero && Layer.isRow(entry)) {
                     stored.put(key, Arrays.toString(entry.value()));
                 }
             }

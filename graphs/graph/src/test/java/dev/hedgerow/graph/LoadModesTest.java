@@ -48,8 +48,8 @@ class LoadModesTest {
     @TempDir private Path folder;
 
     private TestGraph graph(boolean large) {
-        LoadLimits limits =
-                large ? new LoadLimits(folder, -1, 2_000) : new LoadLimits(folder, 15 << 20, 2_000);
+        LoadRequest.Limits limits =
+                large ? new LoadRequest.Limits(folder, -1, 2_000) : new LoadRequest.Limits(folder, 15 << 20, 2_000);
         return new TestGraph(StoreKind.MEMORY, folder.resolve("store"), SCHEMA, limits);
     }
 
@@ -304,7 +304,7 @@ class LoadModesTest {
     void syncLeavesExactlyTheRowsOfTheLoad(StoreKind kind) {
         long seed = Seeds.next();
         var random = new Random(seed);
-        var limits = new LoadLimits(folder, -1, 2_000);
+        var limits = new LoadRequest.Limits(folder, -1, 2_000);
         try (var test = new TestGraph(kind, folder.resolve("store"), SCHEMA, limits)) {
             people(test);
             test.graph.createBranch(CreateBranch.of("dev", "ann"));

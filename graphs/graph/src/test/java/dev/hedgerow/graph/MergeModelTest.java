@@ -42,7 +42,7 @@ class MergeModelTest {
     @ValueSource(booleans = {false, true})
     void mergesAgreeWithTheModel(boolean large) {
         var random = new Random(seed);
-        var limits = new LoadLimits(folder, large ? -1 : 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
         int merged = 0;
         int refused = 0;
         for (int play = 0; play < Scale.of(40); play++) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.storage.Layer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,11 +8,10 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.graph.Branch.RestoreRequest;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.storage.BranchKeys;
-import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -45,7 +45,7 @@ class RestoreTest {
     /** Limits with which every restore is a bulk load. */
     private TestGraph large(StoreKind kind) {
         return new TestGraph(
-                kind, folder.resolve("large"), TestGraph.PEOPLE, new LoadLimits(folder, -1, 2_000));
+                kind, folder.resolve("large"), TestGraph.PEOPLE, new LoadRequest.Limits(folder, -1, 2_000));
     }
 
     private static RestoreRequest to(String branch, CommitTimestamp commit) {
@@ -116,7 +116,7 @@ class RestoreTest {
                 boolean history = List.of("h", "l", "k", "m").contains(key.string(0));
                 boolean zero =
                         key.string(0).equals("c") && Arrays.equals(entry.value(), new byte[8]);
-                if (!history && !zero && BranchOverlay.isThere(entry)) {
+                if (!history && !zero && Layer.isRow(entry)) {
                     stored.put(key, Arrays.toString(entry.value()));
                 }
             }

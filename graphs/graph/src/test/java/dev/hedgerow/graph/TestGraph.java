@@ -55,10 +55,10 @@ public final class TestGraph implements AutoCloseable {
     }
 
     public TestGraph(StoreKind kind, Path folder, String schema) {
-        this(kind, folder, schema, LoadLimits.temporary());
+        this(kind, folder, schema, LoadRequest.Limits.temporary());
     }
 
-    public TestGraph(StoreKind kind, Path folder, String schema, LoadLimits loads) {
+    public TestGraph(StoreKind kind, Path folder, String schema, LoadRequest.Limits loads) {
         store = new InterceptingStore(kind.open(folder));
         graphs = new Graphs(store, Environment.system(), loads);
         graph = graphs.create(new CreateGraph("default", "people", schema, "people.pg", "ann"));

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
@@ -180,8 +181,8 @@ public final class BranchUseCases {
                 open.previewRestore(request(principal, restore)));
     }
 
-    private Branch.RestoreRequest request(Principal principal, Restore restore) {
-        return new Branch.RestoreRequest(
+    private RestoreRequest request(Principal principal, Restore restore) {
+        return new RestoreRequest(
                 restore.branch(),
                 restore.address(),
                 restore.ifHead(),

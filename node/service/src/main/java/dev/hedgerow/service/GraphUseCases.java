@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.fleet.AllocateRequest;
 import dev.hedgerow.fleet.Owner;
 import dev.hedgerow.fleet.PlacementState;
@@ -70,7 +71,7 @@ public final class GraphUseCases {
      * @param counts entities by the name of their type, in the order of the schema
      */
     public record Summary(
-            Graphs.CatalogEntry entry,
+            CatalogEntry entry,
             int schemaVersion,
             CommitTimestamp head,
             Map<String, Long> counts,
@@ -139,7 +140,7 @@ public final class GraphUseCases {
      *
      * @param pattern of their names, in which {@code *} stands for any characters
      */
-    public List<Graphs.CatalogEntry> list(
+    public List<CatalogEntry> list(
             Principal principal, String pattern, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.READ, "list graphs");
         var matching = new GraphPattern(pattern);
@@ -153,7 +154,7 @@ public final class GraphUseCases {
     }
 
     /** The graphs of the ids that still exist, with their names. */
-    private List<Graphs.CatalogEntry> named(
+    private List<CatalogEntry> named(
             Principal principal,
             GraphPattern pattern,
             NavigableSet<GraphId> ids,
@@ -164,7 +165,7 @@ public final class GraphUseCases {
                 .filter(entry -> entry.tenant().equals(principal.tenant()))
                 .filter(entry -> pattern.matches(entry.name()))
                 .filter(entry -> entry.name().compareTo(after) > 0)
-                .sorted(Comparator.comparing(Graphs.CatalogEntry::name))
+                .sorted(Comparator.comparing(CatalogEntry::name))
                 .limit(limit)
                 .toList();
     }
@@ -295,7 +296,7 @@ public final class GraphUseCases {
                 authorizer.graph(tx, principal, AccessLevel.ADMINISTER, "delete a graph", graph));
     }
 
-    private OperationId delete(Transaction tx, Principal principal, Graphs.CatalogEntry entry) {
+    private OperationId delete(Transaction tx, Principal principal, CatalogEntry entry) {
         GraphId id = entry.id();
         serviceDependencies.graphs().delete(tx, id);
         var _ = serviceDependencies.fleet().deallocate(tx, id);
@@ -332,7 +333,7 @@ public final class GraphUseCases {
     }
 
     /** The graph's catalog entry. */
-    public Graphs.CatalogEntry entry(Principal principal, String graph) {
+    public CatalogEntry entry(Principal principal, String graph) {
         return authorizer.graph(principal, AccessLevel.READ, "read a graph", graph).entry();
     }
 

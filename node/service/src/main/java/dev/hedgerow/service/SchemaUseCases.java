@@ -1,9 +1,9 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -169,7 +169,7 @@ public final class SchemaUseCases {
      * @param graph from {@link GraphUseCases#list}, whose scope it respects
      */
     public PlannedMigration plan(
-            Principal principal, Graphs.CatalogEntry graph, String text, String file) {
+            Principal principal, CatalogEntry graph, String text, String file) {
         var requested =
                 new SchemaRequest(Branch.MAIN, text, file, Optional.empty(), Optional.empty());
         return plan(principal, graph.id().value(), requested);

@@ -1,6 +1,6 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -195,7 +195,7 @@ public final class TokenUseCases {
         return token.scope().graphs().stream()
                 .flatMap(NavigableSet::stream)
                 .flatMap(id -> serviceDependencies.graphs().find(id).stream())
-                .map(Graphs.CatalogEntry::name)
+                .map(CatalogEntry::name)
                 .sorted()
                 .toList();
     }

@@ -2,7 +2,6 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Difference.Selection;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.kernel.Failure;
@@ -66,7 +65,7 @@ public final class ChangePage {
 
     private static Key position(Ref ref) {
         return Key.wrap(
-                Tuple.of(ref instanceof EdgeRef, ref.type(), CommitCodec.key(ref)).encode());
+                Tuple.of(ref instanceof EdgeRef, ref.type(), ref.tuple()).encode());
     }
 
     /** Whether there are changes after the page. */

@@ -1,11 +1,11 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;

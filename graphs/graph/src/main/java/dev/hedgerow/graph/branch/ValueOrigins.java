@@ -1,8 +1,7 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -137,7 +136,7 @@ public final class ValueOrigins implements AutoCloseable {
                 if (entry.isPresent()) {
                     return entry.map(found ->
                             new Version(
-                                    BranchOverlay.isThere(found)
+                                    Layer.isRow(found)
                                             ? rows.values(ref, found.value())
                                             : null,
                                     Optional.of(found.stamp())));

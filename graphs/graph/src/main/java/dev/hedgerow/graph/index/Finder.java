@@ -2,7 +2,6 @@ package dev.hedgerow.graph.index;
 
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -173,6 +172,6 @@ public final class Finder {
     }
 
     private static Key last(BranchKeys space, Tuple place, Ref ref) {
-        return space.index(ref.type(), place.with((Object) CommitCodec.key(ref)));
+        return space.index(ref.type(), place.with((Object) ref.tuple()));
     }
 }

@@ -1,21 +1,18 @@
 package dev.hedgerow.graph.index;
 
-import dev.hedgerow.graph.Graph;
+import java.util.function.LongConsumer;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.Constraint;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -80,7 +77,7 @@ public final class IndexBackfill {
      *
      * @return the number of added rows
      */
-    public long fill(String branch, Graph.FillProgress progress) {
+    public long fill(String branch, LongConsumer progress) {
         long entered = 0;
         while (true) {
             Page page = graphContext.store().transact(tx -> next(tx, branch));
@@ -88,7 +85,7 @@ public final class IndexBackfill {
             if (page.last()) {
                 return entered;
             }
-            progress.at(entered);
+            progress.accept(entered);
         }
     }
 
@@ -117,7 +114,7 @@ public final class IndexBackfill {
                 branchOverlay
                         .get(space -> space.filled(type, incompleteIndex.index().number()))
                         .filter(entry -> !entry.tuple().isNull(1))
-                        .map(entry -> ref(incompleteIndex.type(), entry.tuple().tuple(1)));
+                        .map(entry -> Ref.of(incompleteIndex.type(), entry.tuple().tuple(1)));
         Iterator<Entry> entries =
                 branchOverlay
                         .scan(space -> after(space, incompleteIndex.type(), last), PAGE + 1)
@@ -135,7 +132,7 @@ public final class IndexBackfill {
         }
         tx.put(
                 branchOverlay.space().filled(type, incompleteIndex.index().number()),
-                count < PAGE || at == null ? Tuple.of(true) : Tuple.of(false, CommitCodec.key(at)));
+                count < PAGE || at == null ? Tuple.of(true) : Tuple.of(false, at.tuple()));
         return count;
     }
 
@@ -144,13 +141,6 @@ public final class IndexBackfill {
         return last.map(ref -> all.after(space.row(ref))).orElse(all);
     }
 
-    public static Ref ref(EntityType type, Tuple key) {
-        return switch (type) {
-            case NodeType _ -> new Ref.NodeRef(type.number(), key);
-            case EdgeType _ ->
-                    new Ref.EdgeRef(type.number(), key.tuple(0), key.tuple(1), key.from(2));
-        };
-    }
 
     /** Removes the branch's own index entries of deleted rules. Can be repeated. */
     public void clear(String branch, List<SchemaMigrationResult.Dropped> dropped) {

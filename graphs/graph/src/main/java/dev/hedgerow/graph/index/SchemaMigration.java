@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.index;
 
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -95,7 +94,7 @@ public final class SchemaMigration {
         return new Migration(branch, current, plan, false);
     }
 
-    /** See {@link Graph#changeSchema}. */
+    /** See {@code Graph.changeSchema}. */
     public SchemaMigrationResult change(
             Transaction tx,
             String branch,
@@ -153,7 +152,7 @@ public final class SchemaMigration {
                 dropped(steps));
     }
 
-    /** See {@link Graph#droppedRules}. */
+    /** See {@code Graph.droppedRules}. */
     public List<SchemaMigrationResult.Dropped> droppedRules(int before, int after) {
         var dropped = new ArrayList<SchemaMigrationResult.Dropped>();
         Schema current = graphContext.rows(after).schema();

@@ -1,10 +1,8 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
-import dev.hedgerow.graph.LoadLimits;
-import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -39,7 +37,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
     public BulkUniqueCheck(
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
-            LoadLimits limits,
+            LoadRequest.Limits limits,
             Consumer<Violation> violations) {
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
@@ -87,7 +85,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
 
     private void add(LoadedRow row, Ref ref, Tuple values, boolean takes) {
         var valueClaim =
-                new ValueClaim(ref.type(), values, takes, CommitCodec.key(ref), row.place());
+                new ValueClaim(ref.type(), values, takes, ref.tuple(), row.place());
         sorter.add(valueClaim.key(), valueClaim.value());
     }
 
@@ -146,8 +144,8 @@ public final class BulkUniqueCheck implements AutoCloseable {
         violations.accept(
                 Uniqueness.alike(
                         claim.place(),
-                        rowMapper.key(IndexBackfill.ref(type.type(), claim.entity())),
-                        rowMapper.key(IndexBackfill.ref(type.type(), holder)),
+                        rowMapper.key(Ref.of(type.type(), claim.entity())),
+                        rowMapper.key(Ref.of(type.type(), holder)),
                         type.describe(claim.values())));
     }
 

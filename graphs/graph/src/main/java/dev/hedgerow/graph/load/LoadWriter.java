@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.LoadedRows.Found;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -38,7 +38,7 @@ final class LoadWriter implements AutoCloseable {
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
-    private final LoadLimits limits;
+    private final LoadRequest.Limits limits;
     private final Optional<String> sync;
     private final LongConsumer progress;
     private final LoadViolations violations;
@@ -59,7 +59,7 @@ final class LoadWriter implements AutoCloseable {
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
-            LoadLimits limits,
+            LoadRequest.Limits limits,
             Optional<String> sync,
             LongConsumer progress,
             LoadViolations violations) {

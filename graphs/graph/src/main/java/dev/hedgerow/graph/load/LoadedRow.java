@@ -1,10 +1,9 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.merge.MergePlan;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -12,9 +11,6 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
@@ -30,15 +26,16 @@ import org.jspecify.annotations.Nullable;
  * the stored key, so most rows are written without decoding.
  */
 public final class LoadedRow {
-    private static final int NODE = 0;
-    private static final int EDGE = 1;
     private static final int HEAD = 3;
     private static final int ABSENT = 1;
     private static final int PRESENT = 2;
     private static final int PART = 4;
     private static final int GOES = 8;
     private static final int VERSION = 16;
-    private static final byte[] MERGE = MergePlan.PLACE.getBytes(StandardCharsets.UTF_8);
+    /** The place of a row that comes from a merge, in violations. */
+public static final String MERGE_PLACE = "merge";
+
+private static final byte[] MERGE = MERGE_PLACE.getBytes(StandardCharsets.UTF_8);
 
     private final LoadedType type;
     private final byte[] key;
@@ -52,21 +49,12 @@ public final class LoadedRow {
 
     public static byte[] key(Ref ref) {
         return switch (ref) {
-            case NodeRef node -> Tuple.of(NODE, node.type()).with(node.key()).encode();
+            case NodeRef node -> Tuple.of(LoadedType.NODE, node.type()).with(node.key()).encode();
             case EdgeRef edge ->
-                    Tuple.of(EDGE, edge.type(), edge.from(), edge.to()).with(edge.key()).encode();
+                    Tuple.of(LoadedType.EDGE, edge.type(), edge.from(), edge.to()).with(edge.key()).encode();
         };
     }
 
-    /** The prefix of the keys of the type's rows. */
-    static byte[] head(EntityType type) {
-        int kind =
-                switch (type) {
-                    case NodeType _ -> NODE;
-                    case EdgeType _ -> EDGE;
-                };
-        return Tuple.of(kind, type.number()).encode();
-    }
 
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
     static byte[] value(TypedRow typed, TypeRowCodec type) {
@@ -273,12 +261,17 @@ public final class LoadedRow {
     }
 
     public Ref ref() {
-        return IndexBackfill.ref(type.type(), Tuple.decode(key, begin()));
+        return Ref.of(type.type(), Tuple.decode(key, begin()));
     }
 
     /** The edge of a key from {@link #byTarget}. */
     public static EdgeRef edgeByTarget(byte[] key) {
         Tuple all = Tuple.decode(key);
         return new EdgeRef(Math.toIntExact(all.number(0)), all.tuple(2), all.tuple(1), all.from(3));
+    }
+
+    /** The stored version of this row. Calls for a type must follow the order of its rows. */
+    public Optional<Entry> before() {
+        return type.lookup().get(key, begin(), key.length);
     }
 }

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -51,7 +51,7 @@ final class LoadedRows implements AutoCloseable {
             Iterator<KeyedBytes> sorted,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
-            LoadLimits limits,
+            LoadRequest.Limits limits,
             Optional<String> sync,
             LoadViolations violations) {
         this.loaded = new PeekingCursor(sorted);
@@ -153,7 +153,7 @@ final class LoadedRows implements AutoCloseable {
         if (next != null && Arrays.equals(next.key(), key)) {
             takeLoaded(row);
         }
-        Optional<Entry> before = row.type().before(row);
+        Optional<Entry> before = row.before();
         Optional<CommitTimestamp> version = row.ifVersion();
         if (version.isPresent() && !before.map(Entry::stamp).equals(version)) {
             if (outdated.size() < Committer.CONFLICT_KEYS_MAX) {

@@ -1,17 +1,22 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
-import java.util.Optional;
 
 /** State of a bulk load for one type. */
 public final class LoadedType {
+
+    static final int NODE = 0;
+
+    static final int EDGE = 1;
+
     private final TypeRowCodec rows;
     private final byte[] head;
     private final byte[] number;
@@ -22,7 +27,7 @@ public final class LoadedType {
     LoadedType(BranchOverlay branchOverlay, TypeRowCodec rows) {
         this.rows = rows;
         EntityType type = rows.type();
-        head = LoadedRow.head(type);
+        head = head(type);
         number = Tuple.of(type.number()).encode();
         stored = branchOverlay.space().rowPrefix(type);
         lookup = new SortedLookup(branchOverlay, space -> space.rowPrefix(type));
@@ -55,10 +60,6 @@ public final class LoadedType {
         return PeekingCursor.begins(sortedKey, head);
     }
 
-    /** The stored version of the row. Calls must follow the order of the rows. */
-    public Optional<Entry> before(LoadedRow row) {
-        return lookup.get(row.key(), row.begin(), row.key().length);
-    }
 
     void count(Change.Kind kind) {
         counts = counts.plus(kind);
@@ -67,4 +68,20 @@ public final class LoadedType {
     Counts.OfType counts() {
         return counts;
     }
+
+
+    /** The prefix of the keys of the type's rows. */
+    private static byte[] head(EntityType type) {
+        int kind =
+                switch (type) {
+                    case NodeType _ -> NODE;
+                    case EdgeType _ -> EDGE;
+                };
+        return Tuple.of(kind, type.number()).encode();
+    }
+
+
+    SortedLookup lookup() {
+ return lookup;
+ }
 }

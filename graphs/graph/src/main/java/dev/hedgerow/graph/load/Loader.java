@@ -139,7 +139,7 @@ public final class Loader {
                 writer.write(input.sorter.sorted());
                 refusal(writer, open.layers(), violations).ifPresent(WriteOutcome::orThrow);
                 return new LoadPreview(
-                        Committer.head(open.layers()), writer.counts(), listed.page().changes());
+                        open.layers().head(), writer.counts(), listed.page().changes());
             }
         } catch (Committer.SchemaChanged moved) {
             throw schemaChanged();
@@ -302,7 +302,7 @@ public final class Loader {
             LoadWriter writer, BranchOverlay branchOverlay, LoadViolations violations) {
         if (!writer.outdated().isEmpty()) {
             return Optional.of(
-                    new WriteOutcome.Conflict(Committer.head(branchOverlay), writer.outdated()));
+                    new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
         }
         return violations.isEmpty() ? Optional.empty() : Optional.of(violations.rejected());
     }
@@ -408,7 +408,7 @@ public final class Loader {
                         ReadCheck.check(
                                 tx, graphContext.id(), now, input.rowMapper, statement.reads()));
         if (writer.counts().total() == 0) {
-            return Optional.of(Committer.head(BranchOverlay.snapshot(graphContext.id(), now, tx)));
+            return Optional.of(BranchOverlay.snapshot(graphContext.id(), now, tx).head());
         }
         tx.publish(load);
         writer.deltas().forEach(tx::add);

@@ -10,7 +10,6 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -104,6 +103,6 @@ final class BranchMergeInputs extends MergeInputs {
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
         base.recordMerge(tx, ours().space());
         schema.write(tx, graphContext(), branch);
-        return Merger.head(request, Committer.head(theirs), schema);
+        return MergeCommit.head(request, theirs.head(), schema);
     }
 }

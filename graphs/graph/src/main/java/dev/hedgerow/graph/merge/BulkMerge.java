@@ -15,7 +15,6 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Violations;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -61,8 +60,8 @@ final class BulkMerge {
             var listed = new ListedChanges(sides.rows(), sides.ours(), listing.changes());
             Result result = run(sides, new Wanted(request, listing), listed, _ -> {});
             return new MergePreview(
-                    Committer.head(sides.theirs()),
-                    Committer.head(sides.ours()),
+                    sides.theirs().head(),
+                    sides.ours().head(),
                     sides.rows().schema(),
                     result.counts(),
                     listed.page().changes(),
@@ -109,11 +108,11 @@ final class BulkMerge {
             if (sides.into().number() != into.number()) {
                 throw new ConcurrentChange();
             }
-            Merger.checkHeads(sides.ours(), sides.theirs(), request);
+            MergeCommit.checkHeads(sides.ours(), sides.theirs(), request);
             var wanted = new Wanted(request, MergePreview.Page.FIRST);
             Result result = run(sides, wanted, BulkLoadSink.of(load, sides.ours()), progress);
             if (result.isEmpty() && !sides.needsCommit(result.changed())) {
-                return new MergeOutcome.UpToDate(Committer.head(sides.ours()));
+                return new MergeOutcome.UpToDate(sides.ours().head());
             }
             if (result.conflicts().total() > 0) {
                 return result.conflicts();
@@ -122,9 +121,9 @@ final class BulkMerge {
                 return result.rejected();
             }
             load.finish();
-            return Merger.commit(
+            return MergeCommit.run(
                     graphContext, request, digest, tx -> publish(tx, sides, request, load, result));
-        } catch (Merger.MergeAborted mergeAborted) {
+        } catch (MergeCommit.MergeAborted mergeAborted) {
             return mergeAborted.outcome();
         }
     }
@@ -191,7 +190,7 @@ final class BulkMerge {
         if (into.schemaVersion() != sides.into().schemaVersion() || !sides.isCurrent(tx, into)) {
             throw new ConcurrentChange();
         }
-        Merger.checkHeads(BranchOverlay.of(graphContext.id(), into, tx), sides.theirs(), request);
+        MergeCommit.checkHeads(BranchOverlay.of(graphContext.id(), into, tx), sides.theirs(), request);
         BranchKeys space = sides.ours().space();
         var head = sides.record(tx, into, request);
         if (result.counts().total() == 0) {

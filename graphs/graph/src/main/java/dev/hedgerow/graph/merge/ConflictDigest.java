@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.load.JoinedRow;
-import dev.hedgerow.graph.merge.ThreeWayMerge.Versions;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import java.nio.ByteBuffer;
@@ -22,9 +21,9 @@ final class ConflictDigest {
     private ConflictDigest() {}
 
     /**
-     * @param property the number of the property, or {@link ThreeWayMerge#WHOLE_ROW}
+     * @param property the number of the property, or {@link RowVersions#WHOLE_ROW}
      */
-    static String of(TypeRowCodec codec, Versions row, int property) {
+    static String of(TypeRowCodec codec, RowVersions row, int property) {
         MessageDigest digest = IdempotencyRecord.newDigest();
         update(digest, codec, row.base(), property);
         update(digest, codec, row.ours(), property);
@@ -38,7 +37,7 @@ final class ConflictDigest {
             @Nullable Map<Integer, Object> row,
             int property) {
         Map<Integer, Object> values = row;
-        if (row != null && property != ThreeWayMerge.WHOLE_ROW) {
+        if (row != null && property != RowVersions.WHOLE_ROW) {
             Object value = row.get(property);
             values = value == null ? null : Map.of(property, value);
         }

@@ -55,7 +55,7 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
     }
 
     private static Part part(int property) {
-        return property == ThreeWayMerge.WHOLE_ROW
+        return property == RowVersions.WHOLE_ROW
                 ? row -> row
                 : row -> row == null ? null : row.get(property);
     }

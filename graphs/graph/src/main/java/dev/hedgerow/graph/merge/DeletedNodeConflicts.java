@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.LoadedTypes;
@@ -40,7 +40,7 @@ final class DeletedNodeConflicts implements AutoCloseable {
             MergeInputs sides,
             ThreeWayMerge threeWayMerge,
             MergeDecisions decisions,
-            LoadLimits limits) {
+            LoadRequest.Limits limits) {
         this.sides = sides;
         this.threeWayMerge = threeWayMerge;
         this.decisions = decisions;

@@ -12,7 +12,6 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.HashSet;
@@ -66,8 +65,8 @@ public final class Differences {
                     History.eachChangedSince(from.layers(), common, look)
                             && History.eachChangedSince(to.layers(), common, look);
             return new Difference(
-                    Committer.head(from.layers()),
-                    Committer.head(to.layers()),
+                    from.layers().head(),
+                    to.layers().head(),
                     tally.counts(),
                     counted,
                     page.changes(),

@@ -6,7 +6,6 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -20,7 +19,7 @@ final class EarlierState implements AutoCloseable {
     EarlierState(GraphContext graphContext, ViewAddress address) {
         open = BranchSnapshot.open(graphContext, address);
         try {
-            commit = Committer.head(open.layers());
+            commit = open.layers().head();
         } catch (RuntimeException e) {
             open.close();
             throw e;

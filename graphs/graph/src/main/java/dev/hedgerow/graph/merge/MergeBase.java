@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchRecord.Ancestor;
 import dev.hedgerow.graph.storage.CommitCodec;

@@ -1,15 +1,14 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.LoadedTypes;
 import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.load.SortedLookup;
 import dev.hedgerow.graph.load.SortedRecords;
-import dev.hedgerow.graph.merge.ThreeWayMerge.Versions;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.store.ExternalSorter;
@@ -31,7 +30,7 @@ final class MergeDecisions implements AutoCloseable {
 
     private final MergeInputs sides;
     private final ThreeWayMerge threeWayMerge;
-    private final LoadLimits limits;
+    private final LoadRequest.Limits limits;
     private final LongConsumer progress;
     private final SortedRecords rows;
     private final SortedRecords targets;
@@ -41,7 +40,7 @@ final class MergeDecisions implements AutoCloseable {
     MergeDecisions(
             MergeInputs sides,
             ThreeWayMerge threeWayMerge,
-            LoadLimits limits,
+            LoadRequest.Limits limits,
             LongConsumer progress) {
         this.sides = sides;
         this.threeWayMerge = threeWayMerge;
@@ -91,7 +90,7 @@ final class MergeDecisions implements AutoCloseable {
             step(++seen);
             var row = LoadedRow.read(type, next);
             var versions =
-                    new Versions(
+                    new RowVersions(
                             row.ref(),
                             sides.base()
                                     .read(branchOverlay ->
@@ -120,7 +119,7 @@ final class MergeDecisions implements AutoCloseable {
 
     private void add(
             LoadedRow row,
-            Versions versions,
+            RowVersions versions,
             @Nullable Map<Integer, Object> after,
             ExternalSorter byTarget) {
         Change.Kind kind =

@@ -3,7 +3,6 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
-import dev.hedgerow.graph.merge.ThreeWayMerge.Versions;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The inputs of a large merge at one timestamp: the target branch, the state that is merged into
  * it, and the rows that can differ.
  */
-abstract sealed class MergeInputs implements AutoCloseable
-        permits BranchMergeInputs, RestoreInputs {
+abstract class MergeInputs implements AutoCloseable {
     private final GraphContext graphContext;
     private final Snapshot now;
     private final Map<CommitTimestamp, Snapshot> past = new TreeMap<>();
@@ -97,8 +95,8 @@ abstract sealed class MergeInputs implements AutoCloseable
     abstract List<MergeConflict> complete(List<ConflictRow> conflicts);
 
     /** The three versions of one row. */
-    final Versions versions(Ref ref) {
-        return new Versions(
+    final RowVersions versions(Ref ref) {
+        return new RowVersions(
                 ref,
                 base().read(branchOverlay -> read(branchOverlay, ref)),
                 read(ours, ref),

@@ -1,8 +1,7 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.merge.ThreeWayMerge.Versions;
+import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * whatever the size of the graph.
  */
 public final class MergePlan {
-    /** The source location in all violations of a merge. */
-    public static final String PLACE = "merge";
 
     /** The reason of a conflict: an end of an edge that was added there is missing. */
     static final String END_LOST = "it was added there, and one of its ends was deleted here";
@@ -35,7 +32,7 @@ public final class MergePlan {
     private final ChangeSetReader ours;
     private final RowMapper rowMapper;
     private final ThreeWayMerge threeWayMerge;
-    private final Map<Ref, Versions> versions = new LinkedHashMap<>();
+    private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
     private long room;
 
     MergePlan(
@@ -69,10 +66,10 @@ public final class MergePlan {
      */
     void apply(Set<Ref> changed) {
         for (Ref ref : changed) {
-            take(Sizes.of(CommitCodec.key(ref)));
-            StagedEntity entry = ours.take(ref, PLACE);
+            take(Sizes.of(ref.tuple()));
+            StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
             var row =
-                    new Versions(
+                    new RowVersions(
                             ref,
                             base.read(branchOverlay -> read(branchOverlay, ref)),
                             entry.before(),
@@ -87,7 +84,7 @@ public final class MergePlan {
             }
         }
         goneWithEdges.forEach(this::removeEdges);
-        for (Versions row : versions.values()) {
+        for (RowVersions row : versions.values()) {
             if (row.ref() instanceof EdgeRef edge) {
                 addition(row, edge);
             }
@@ -118,9 +115,9 @@ public final class MergePlan {
      * @return whether the node has no such edges, or stays
      */
     private boolean canDelete(StagedEntity node, NodeRef ref) {
-        Versions row = versions.get(ref);
+        RowVersions row = versions.get(ref);
         for (EdgeRef edge : ours.edgesOf(ref)) {
-            StagedEntity entry = ours.take(edge, PLACE);
+            StagedEntity entry = ours.take(edge, LoadedRow.MERGE_PLACE);
             if (entry.after() != null && row != null) {
                 if (threeWayMerge.settleWhole(row, heldBy(rowMapper, edge))) {
                     return false;
@@ -140,13 +137,13 @@ public final class MergePlan {
     /** Deletes edges after all nodes are decided, so that the order of nodes does not matter. */
     private void removeEdges(NodeRef node) {
         for (EdgeRef edge : ours.edgesOf(node)) {
-            changeSet.set(ours.take(edge, PLACE), null);
+            changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), null);
         }
     }
 
     /** Checks the ends of an edge that is added, because a node may have been deleted here. */
-    private void addition(Versions row, EdgeRef edge) {
-        StagedEntity entry = ours.take(edge, PLACE);
+    private void addition(RowVersions row, EdgeRef edge) {
+        StagedEntity entry = ours.take(edge, LoadedRow.MERGE_PLACE);
         if (entry.isNew()
                 && !(ours.exists(changeSet.from(edge)) && ours.exists(changeSet.to(edge)))) {
             if (!threeWayMerge.settleWhole(row, END_LOST)) {

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.KeyedBytes;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.BulkUniqueCheck;
 import dev.hedgerow.graph.load.EndpointCheck;
@@ -62,7 +62,7 @@ final class MergeWriter implements AutoCloseable {
     MergeWriter(
             Decided decided,
             BulkLoadSink target,
-            LoadLimits limits,
+            LoadRequest.Limits limits,
             Consumer<Violation> violations,
             LongConsumer progress) {
         sides = decided.sides();
@@ -121,7 +121,7 @@ final class MergeWriter implements AutoCloseable {
             puts.plain(row, row.kind());
             return;
         }
-        Optional<Entry> before = row.type().before(row);
+        Optional<Entry> before = row.before();
         Map<Integer, Object> after =
                 row.kind() == Change.Kind.DELETED ? null : type.decode(row.row());
         puts.derived(
@@ -196,7 +196,7 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(from, tally.fresh, tally.deletedNodeConflicts, MergePlan.PLACE);
+                    check.counted(from, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
                 }
             }
             check.finish();
@@ -270,7 +270,7 @@ final class MergeWriter implements AutoCloseable {
         }
 
         private void refuse(EdgeRef edge, boolean source) {
-            violations.accept(Constraints.endMissing(MergePlan.PLACE, sides.rows(), edge, source));
+            violations.accept(Constraints.endMissing(LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
         }
     }
 
@@ -302,7 +302,7 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(to, tally.fresh, tally.deletedNodeConflicts, MergePlan.PLACE);
+                    check.counted(to, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
                 }
             }
             check.finish();

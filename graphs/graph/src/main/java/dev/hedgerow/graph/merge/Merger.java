@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.MergeConflict;
@@ -14,7 +15,6 @@ import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
@@ -24,24 +24,18 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.MergePolicy;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.TransactionOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Previews and executes merges. A small merge is one ordinary transaction. If it becomes too large,
@@ -62,21 +56,6 @@ public final class Merger {
         this.large = new BulkMerge(graphContext);
     }
 
-    /** Ends the transaction without a write. */
-    static final class MergeAborted extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        private final transient MergeOutcome outcome;
-
-        MergeAborted(MergeOutcome outcome) {
-            super("stopped", null, false, false);
-            this.outcome = outcome;
-        }
-
-        MergeOutcome outcome() {
-            return outcome;
-        }
-    }
 
     public MergePreview preview(MergeRequest request, MergePreview.Page listing) {
         try {
@@ -160,8 +139,8 @@ public final class Merger {
             }
         }
         return new MergePreview(
-                Committer.head(attempt.theirs),
-                Committer.head(attempt.ours),
+                attempt.theirs.head(),
+                attempt.ours.head(),
                 attempt.rowMapper.schema(),
                 tally.counts(),
                 changes.changes(),
@@ -181,7 +160,7 @@ public final class Merger {
                         request.otherwise(),
                         request.message());
         try {
-            return commit(graphContext, request, digest, tx -> merge(tx, request));
+            return MergeCommit.run(graphContext, request, digest, tx -> merge(tx, request));
         } catch (TooLarge _) {
             return large.merge(
                     request, digest, progress, () -> new BranchMergeInputs(graphContext, request));
@@ -192,53 +171,8 @@ public final class Merger {
         }
     }
 
-    /** Runs the transaction that creates the merge commit. */
-    static MergeOutcome commit(
-            GraphContext graphContext,
-            MergeRequest request,
-            byte[] digest,
-            Function<Transaction, Counts> transaction) {
-        var options =
-                graphContext
-                        .options(request.idempotencyKey())
-                        .withTimeout(TransactionOptions.TIMEOUT_MAX);
-        Function<Transaction, Counts> withReceipt =
-                tx -> {
-                    Counts counts = transaction.apply(tx);
-                    tx.setIdempotentResult(
-                            new IdempotencyRecord(digest, counts, Optional.empty()).encode());
-                    return counts;
-                };
-        try {
-            return switch (graphContext.store().transact(options, withReceipt)) {
-                case Outcome.Committed<Counts>(Counts counts, CommitTimestamp commitTimestamp) ->
-                        new MergeOutcome.Merged(commitTimestamp, counts, false);
-                case Outcome.Replayed<Counts>(byte[] receipt, CommitTimestamp commitTimestamp) ->
-                        new MergeOutcome.Merged(
-                                commitTimestamp,
-                                IdempotencyRecord.decode(receipt, digest).counts(),
-                                true);
-            };
-        } catch (MergeAborted mergeAborted) {
-            return mergeAborted.outcome();
-        }
-    }
 
-    /** Ends the transaction unless both branches have the requested heads. */
-    static void checkHeads(BranchOverlay ours, BranchOverlay theirs, MergeRequest request) {
-        checkHead(ours, request.into(), request.ifHeads().into());
-        checkHead(theirs, request.from(), request.ifHeads().from());
-    }
 
-    /** Ends the transaction unless the branch has the requested head. */
-    static void checkHead(BranchOverlay state, String branch, Optional<CommitTimestamp> requested) {
-        if (requested.isPresent()) {
-            CommitTimestamp head = Committer.head(state);
-            if (!head.equals(requested.get())) {
-                throw new MergeAborted(new MergeOutcome.HeadMoved(branch, head));
-            }
-        }
-    }
 
     private Counts merge(Transaction tx, MergeRequest request) {
         var attempt =
@@ -247,10 +181,10 @@ public final class Merger {
                         request,
                         MergePreview.Page.FIRST,
                         Target.present(tx, graphContext, request));
-        checkHeads(attempt.ours, attempt.theirs, request);
+        MergeCommit.checkHeads(attempt.ours, attempt.theirs, request);
         if (attempt.plan().isEmpty() && !attempt.schema.isNewTo(attempt.into)) {
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), attempt.into, tx);
-            throw new MergeAborted(new MergeOutcome.UpToDate(Committer.head(now)));
+            throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
         if (attempt.threeWayMerge.total() > 0) {
             throw new MergeAborted(
@@ -265,25 +199,7 @@ public final class Merger {
         return attempt.write();
     }
 
-    /** The log entry of the merge. */
-    static CommitCodec.Head head(
-            MergeRequest request, CommitTimestamp merged, SchemaMerge.Result schema) {
-        return new CommitCodec.Head(
-                request.actor(),
-                request.message().isEmpty() ? "merge " + request.from() : request.message(),
-                Optional.of(merged),
-                schema.version(),
-                canKeepRows(request, schema.rows().schema()));
-    }
 
-    /** Whether resolutions or the schema can settle a conflict in favour of the branch. */
-    private static boolean canKeepRows(MergeRequest request, Schema schema) {
-        return request.otherwise().isPresent()
-                || !request.resolutions().isEmpty()
-                || Stream.concat(schema.nodes().stream(), schema.edges().stream())
-                        .flatMap(type -> type.properties().stream())
-                        .anyMatch(property -> property.merge() != MergePolicy.MANUAL);
-    }
 
     /** The target branch as a transaction reads it. */
     private record Target(BranchRecord branch, BranchOverlay rows, CommitTimestamp at) {
@@ -301,7 +217,7 @@ public final class Merger {
                 Optional<CommitTimestamp> commit) {
             BranchRecord now = BranchRecord.read(tx, context.id(), request.into());
             BranchOverlay newest = BranchOverlay.snapshot(context.id(), now, tx);
-            if (commit.isEmpty() || commit.get().equals(Committer.head(newest))) {
+            if (commit.isEmpty() || commit.get().equals(newest.head())) {
                 return new Target(now, newest, tx.stamp());
             }
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
@@ -387,7 +303,7 @@ public final class Merger {
         Counts write() {
             base.recordMerge(tx, ours.space());
             schema.write(tx, graphContext, into);
-            return commit().write(head(request, Committer.head(theirs), schema), true);
+            return commit().write(MergeCommit.head(request, theirs.head(), schema), true);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.Branch.RestoreRequest;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadPreview;
@@ -12,7 +12,6 @@ import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
@@ -21,7 +20,6 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
@@ -81,7 +79,7 @@ public final class Restoration {
             MergeOutcome outcome =
                     smallOrLarge(
                             () ->
-                                    Merger.commit(
+                                    MergeCommit.run(
                                             graphContext,
                                             merge,
                                             digest,
@@ -140,11 +138,6 @@ public final class Restoration {
         };
     }
 
-    /** The log entry of the restore. */
-    static CommitCodec.Head head(MergeRequest request, BranchRecord branch) {
-        return new CommitCodec.Head(
-                request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
-    }
 
     /** One run of the transaction's function. */
     private final class Attempt {
@@ -204,22 +197,22 @@ public final class Restoration {
                     }
                 }
             }
-            return new LoadPreview(Committer.head(ours), tally.counts(), changes);
+            return new LoadPreview(ours.head(), tally.counts(), changes);
         }
 
         Counts write(MergeRequest request) {
-            Merger.checkHead(ours, request.into(), request.ifHeads().into());
+            MergeCommit.checkHead(ours, request.into(), request.ifHeads().into());
             // reads the head, so that no commit between the snapshot and this one survives
-            var head = Committer.head(ours);
+            var head = ours.head();
             if (changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged)) {
-                throw new Merger.MergeAborted(new MergeOutcome.UpToDate(head));
+                throw new MergeCommit.MergeAborted(new MergeOutcome.UpToDate(head));
             }
             ChangeSetCommit commit = checked();
             if (!violations.isEmpty()) {
-                throw new Merger.MergeAborted(
+                throw new MergeCommit.MergeAborted(
                         new MergeOutcome.Rejected(violations.first(), violations.total()));
             }
-            return commit.write(head(request, branch), false);
+            return commit.write(RestoreInputs.head(request, branch), false);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import java.util.Optional;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
@@ -80,6 +81,14 @@ final class RestoreInputs extends MergeInputs {
 
     @Override
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
-        return Restoration.head(request, branch);
+        return head(request, branch);
     }
+
+
+    /** The log entry of the restore. */
+    static CommitCodec.Head head(MergeRequest request, BranchRecord branch) {
+        return new CommitCodec.Head(
+                request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
+    }
+
 }

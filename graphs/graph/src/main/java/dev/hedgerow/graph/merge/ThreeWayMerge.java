@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * them, ordered by id, and counts all.
  */
 final class ThreeWayMerge {
-    /** Stands for all properties of a row; no property has this number. */
-    static final int WHOLE_ROW = 0;
 
     private static final String OTHER_CHOICE = "choose ours, theirs or a value";
 
@@ -53,19 +51,13 @@ final class ThreeWayMerge {
         this.listing = listing;
     }
 
-    /** The three versions of a row; null for a missing row. */
-    record Versions(
-            Ref ref,
-            @Nullable Map<Integer, Object> base,
-            @Nullable Map<Integer, Object> ours,
-            @Nullable Map<Integer, Object> theirs) {}
 
     /**
      * A conflict with its row.
      *
-     * @param property its number, or {@link #WHOLE_ROW}
+     * @param property its number, or {@link RowVersions#WHOLE_ROW}
      */
-    record ConflictRow(MergeConflict conflict, Versions row, int property) {}
+    record ConflictRow(MergeConflict conflict, RowVersions row, int property) {}
 
     /** The listed conflicts, ordered by id. */
     List<ConflictRow> conflicts() {
@@ -82,12 +74,12 @@ final class ThreeWayMerge {
      *
      * @param row reads the versions, if the resolution depends on them
      */
-    boolean takesTheirs(Ref ref, Supplier<Versions> row) {
-        return choice(rowMapper.key(ref).toString(), () -> digest(row.get(), WHOLE_ROW))
+    boolean takesTheirs(Ref ref, Supplier<RowVersions> row) {
+        return choice(rowMapper.key(ref).toString(), () -> digest(row.get(), RowVersions.WHOLE_ROW))
                 instanceof Resolution.Theirs;
     }
 
-    private String digest(Versions row, int property) {
+    private String digest(RowVersions row, int property) {
         return ConflictDigest.of(rowMapper.of(row.ref()), row, property);
     }
 
@@ -112,7 +104,7 @@ final class ThreeWayMerge {
     }
 
     /** The merged row. In a conflict, it has our value. */
-    @Nullable Map<Integer, Object> merge(Versions row) {
+    @Nullable Map<Integer, Object> merge(RowVersions row) {
         var base = row.base();
         var ours = row.ours();
         var theirs = row.theirs();
@@ -137,7 +129,7 @@ final class ThreeWayMerge {
     }
 
     private Map<Integer, Object> properties(
-            Versions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
+            RowVersions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
         var merged = new LinkedHashMap<Integer, Object>(ours);
         for (Property property : rowMapper.of(row.ref()).type().properties()) {
             int number = property.number();
@@ -163,7 +155,7 @@ final class ThreeWayMerge {
     private record MergeVersions(
             @Nullable Object base, @Nullable Object ours, @Nullable Object theirs) {}
 
-    private @Nullable Object settle(Versions row, Property property, MergeVersions values) {
+    private @Nullable Object settle(RowVersions row, Property property, MergeVersions values) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key + "." + property.name();
         Resolution.Choice choice = choice(id, () -> digest(row, property.number()));
@@ -189,7 +181,7 @@ final class ThreeWayMerge {
     }
 
     private ConflictRow conflict(
-            Versions row, Property property, MergeVersions values, EntityKey key) {
+            RowVersions row, Property property, MergeVersions values, EntityKey key) {
         Object base = JoinedRow.UNSETTLED.equals(values.base()) ? null : values.base();
         return new ConflictRow(
                 new MergeConflict(
@@ -218,15 +210,15 @@ final class ThreeWayMerge {
     /**
      * Whether their version replaces the whole row. Without a resolution, the conflict is recorded.
      */
-    boolean settleWhole(Versions row, String problem) {
+    boolean settleWhole(RowVersions row, String problem) {
         return wholeRow(row, problem) instanceof Resolution.Theirs;
     }
 
     /** The choice for a conflict of whole rows; null if there is none. */
-    private Resolution.@Nullable Choice wholeRow(Versions row, String problem) {
+    private Resolution.@Nullable Choice wholeRow(RowVersions row, String problem) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
-        Resolution.Choice choice = choice(id, () -> digest(row, WHOLE_ROW));
+        Resolution.Choice choice = choice(id, () -> digest(row, RowVersions.WHOLE_ROW));
         return switch (choice) {
             case null -> {
                 add(id, () -> conflict(row, key, problem));
@@ -248,7 +240,7 @@ final class ThreeWayMerge {
         };
     }
 
-    private ConflictRow conflict(Versions row, EntityKey key, String problem) {
+    private ConflictRow conflict(RowVersions row, EntityKey key, String problem) {
         return new ConflictRow(
                 new MergeConflict(
                         key.toString(),
@@ -257,10 +249,10 @@ final class ThreeWayMerge {
                         Side.of(rowMapper.entity(row.ref(), JoinedRow.settled(row.base()))),
                         Side.of(rowMapper.entity(row.ref(), row.ours())),
                         Side.of(rowMapper.entity(row.ref(), row.theirs())),
-                        digest(row, WHOLE_ROW),
+                        digest(row, RowVersions.WHOLE_ROW),
                         key + ": " + problem),
                 row,
-                WHOLE_ROW);
+                RowVersions.WHOLE_ROW);
     }
 
     /**

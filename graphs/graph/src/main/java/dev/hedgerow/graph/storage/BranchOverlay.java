@@ -1,5 +1,7 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -26,8 +28,6 @@ public final class BranchOverlay {
 
     private final List<Layer> layers;
 
-    /** The rows of one branch, and the timestamp at which they are read. */
-    public record Layer(BranchKeys space, Reader reader) {}
 
     /** The layers, topmost first. */
     public BranchOverlay(List<Layer> layers) {
@@ -82,7 +82,7 @@ public final class BranchOverlay {
         for (Layer layer : layers) {
             Optional<Entry> entry = layer.reader().get(key.apply(layer.space()));
             if (entry.isPresent()) {
-                return entry.filter(BranchOverlay::isThere);
+                return entry.filter(Layer::isRow);
             }
         }
         return Optional.empty();
@@ -102,7 +102,11 @@ public final class BranchOverlay {
         return scan(range, Reader.PAGE);
     }
 
-    public static boolean isThere(Entry entry) {
-        return entry.value().length > 0;
+
+    /** The newest commit that this state contains. */
+    public CommitTimestamp head() {
+        return get(BranchKeys::head)
+                .map(entry -> entry.tuple().stamp(0))
+                .orElseThrow(() -> HedgerowException.of(Failure.CORRUPT, "A branch has no head"));
     }
 }

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Store.Snapshot;
 import java.util.ArrayList;

@@ -184,7 +184,7 @@ public final class CommitCodec {
                 groups.clear();
                 bytes = 0;
             }
-            Tuple key = key(change.ref());
+            Tuple key = change.ref().tuple();
             group.add(key);
             bytes += Sizes.of(key);
             before = change;
@@ -212,13 +212,6 @@ public final class CommitCodec {
                 && a.ref() instanceof NodeRef == b.ref() instanceof NodeRef;
     }
 
-    /** The key within its type, as one tuple. */
-    public static Tuple key(Ref ref) {
-        return switch (ref) {
-            case NodeRef node -> node.key();
-            case EdgeRef edge -> Tuple.of(edge.from(), edge.to()).with(edge.key());
-        };
-    }
 
     private static String letter(Change.Kind kind) {
         return switch (kind) {

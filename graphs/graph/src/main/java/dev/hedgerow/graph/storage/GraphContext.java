@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.IdempotencyKey;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Store;
@@ -14,7 +14,7 @@ public record GraphContext(
         Store store,
         Environment environment,
         SchemaVersions schemas,
-        LoadLimits loads) {
+        LoadRequest.Limits loads) {
     public TransactionOptions options(Optional<IdempotencyKey> key) {
         return key.map(k ->
                         TransactionOptions.DEFAULT.withToken(

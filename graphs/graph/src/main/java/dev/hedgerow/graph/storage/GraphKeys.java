@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.GraphId;
@@ -142,7 +141,7 @@ public final class GraphKeys {
     /** The row of an index entry of the type. */
     public static Ref indexed(EntityType type, Key key) {
         Tuple rest = inBranch(key);
-        return IndexBackfill.ref(type, rest.tuple(rest.size() - 1));
+        return Ref.of(type, rest.tuple(rest.size() - 1));
     }
 
     /** The edge of a key from {@link BranchKeys#incoming(EdgeRef)}. */

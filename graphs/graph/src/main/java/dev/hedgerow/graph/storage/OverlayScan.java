@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.storage.BranchOverlay.Layer;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -66,7 +65,7 @@ final class OverlayScan implements Iterator<Entry> {
                     cursor.advance();
                 }
             }
-            if (BranchOverlay.isThere(entry)) {
+            if (Layer.isRow(entry)) {
                 return entry;
             }
         }

@@ -1,10 +1,29 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.Tuple;
 
 /** A reference to a node or edge by the number of its type, as keys contain it. */
 public sealed interface Ref {
     int type();
+
+    /** The key within its type, as one tuple. */
+    default Tuple tuple() {
+        return switch (this) {
+            case NodeRef node -> node.key();
+            case EdgeRef edge -> Tuple.of(edge.from(), edge.to()).with(edge.key());
+        };
+    }
+
+    /** The inverse of {@link #tuple}. */
+    static Ref of(EntityType type, Tuple key) {
+        return switch (type) {
+            case NodeType _ -> new NodeRef(type.number(), key);
+            case EdgeType _ -> new EdgeRef(type.number(), key.tuple(0), key.tuple(1), key.from(2));
+        };
+    }
 
     record NodeRef(int type, Tuple key) implements Ref {}
 

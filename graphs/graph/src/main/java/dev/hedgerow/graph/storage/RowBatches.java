@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.EntryBatches;
@@ -28,20 +27,18 @@ public final class RowBatches implements EntryBatches {
     }
 
     /** Splits many rows into two ranges. The rows of a branch with ancestors are one range. */
-    public static List<GraphView.RowRange> ranges(BranchOverlay branchOverlay, EntityType type) {
+    public static List<KeyRange> ranges(BranchOverlay branchOverlay, EntityType type) {
         KeyRange rows = branchOverlay.space().rows(type);
-        List<KeyRange> ranges =
-                branchOverlay.hasAncestors()
+        return branchOverlay.hasAncestors()
                         ? List.of(rows)
                         : newest(branchOverlay).split(rows, MANY_BYTES);
-        return ranges.stream().map(range -> new GraphView.RowRange(type, range)).toList();
     }
 
     /** The stored rows. On a branch with ancestors, the visible rows. */
-    public static EntryBatches of(BranchOverlay branchOverlay, GraphView.RowRange range) {
+    public static EntryBatches of(BranchOverlay branchOverlay, EntityType type, KeyRange keys) {
         return branchOverlay.hasAncestors()
-                ? new RowBatches(branchOverlay.scan(space -> space.rows(range.type())).iterator())
-                : newest(branchOverlay).blocks(range.keys(), BYTES);
+                ? new RowBatches(branchOverlay.scan(space -> space.rows(type)).iterator())
+                : newest(branchOverlay).blocks(keys, BYTES);
     }
 
     private static Reader newest(BranchOverlay branchOverlay) {

@@ -157,7 +157,7 @@ public final class TypeRowCodec {
             Constraint.Index index, Ref ref, @Nullable Map<Integer, Object> values) {
         return values == null
                 ? Optional.empty()
-                : Optional.of(placesOf(index, ref, values).with((Object) CommitCodec.key(ref)));
+                : Optional.of(placesOf(index, ref, values).with((Object) ref.tuple()));
     }
 
     /**

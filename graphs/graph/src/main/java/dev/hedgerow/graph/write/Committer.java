@@ -15,8 +15,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -95,7 +93,7 @@ public final class Committer {
         var rowApplier = new RowApplier(changeSet, reader, rowMapper, violations);
         typed.list().forEach(rowApplier::apply);
         if (!rowApplier.outdated().isEmpty()) {
-            throw new WriteRejected(new Conflict(head(branchOverlay), rowApplier.outdated()));
+            throw new WriteRejected(new Conflict(branchOverlay.head(), rowApplier.outdated()));
         }
         var changeSetCommit = new ChangeSetCommit(tx, branchOverlay, rowMapper, changeSet);
         changeSetCommit.check(reader, violations);
@@ -112,7 +110,7 @@ public final class Committer {
         Optional<CommitTimestamp> unchanged =
                 counts.total() > 0
                         ? Optional.empty()
-                        : Optional.of(head(BranchOverlay.snapshot(graphContext.id(), branch, tx)));
+                        : Optional.of(BranchOverlay.snapshot(graphContext.id(), branch, tx).head());
         tx.setIdempotentResult(new IdempotencyRecord(request.digest(), counts, unchanged).encode());
         return new Result(counts, unchanged);
     }
@@ -125,19 +123,13 @@ public final class Committer {
         return BranchOverlay.snapshot(graphContext.id(), branch, tx);
     }
 
-    public static CommitTimestamp head(BranchOverlay branchOverlay) {
-        return branchOverlay
-                .get(BranchKeys::head)
-                .map(entry -> entry.tuple().stamp(0))
-                .orElseThrow(() -> HedgerowException.of(Failure.CORRUPT, "A branch has no head"));
-    }
 
     private void checkHead(
             Transaction tx,
             BranchRecord branch,
             BranchOverlay branchOverlay,
             CommitTimestamp requested) {
-        CommitTimestamp head = head(branchOverlay);
+        CommitTimestamp head = branchOverlay.head();
         if (!head.equals(requested)) {
             var rowMapper = graphContext.rows(branch.schemaVersion());
             List<String> keys =

@@ -82,7 +82,7 @@ public final class ReadCheck {
                         });
         if (!changed.isEmpty()) {
             throw new WriteRejected(
-                    new WriteOutcome.Conflict(Committer.head(now), List.copyOf(changed)));
+                    new WriteOutcome.Conflict(now.head(), List.copyOf(changed)));
         }
     }
 

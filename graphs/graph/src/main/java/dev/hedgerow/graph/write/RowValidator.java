@@ -4,7 +4,6 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadViolations;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -285,7 +284,7 @@ public final class RowValidator {
                     "take the commit id that a read gave for the row");
         }
         if (!taken) {
-            bytes += KEYS * (KEY_BYTES + Sizes.of(CommitCodec.key(ref)));
+            bytes += KEYS * (KEY_BYTES + Sizes.of(ref.tuple()));
             bytes += Sizes.of(content.given().values());
         }
         typed.add(new TypedRow(rowOperation, ref, content.place(), version, content));

@@ -2,7 +2,6 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
@@ -120,6 +119,6 @@ public final class Uniqueness {
                 ChangeSetWriter.remove(tx, branchOverlay, key);
             }
         });
-        claimed.forEach((key, claim) -> tx.put(key, CommitCodec.key(claim.entry().ref())));
+        claimed.forEach((key, claim) -> tx.put(key, claim.entry().ref().tuple()));
     }
 }

@@ -99,7 +99,7 @@ public final class Writer {
     /** The head of the branch. */
     public CommitTimestamp head(String branch) {
         try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
-            return Committer.head(open.layers());
+            return open.layers().head();
         }
     }
 }

@@ -10,7 +10,6 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.EveryStore;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
@@ -47,7 +46,7 @@ class LargeMergeTest {
     @TempDir private Path folder;
 
     private TestGraph branched(StoreKind kind) {
-        var limits = new LoadLimits(folder, -1, 2_000);
+        var limits = new LoadRequest.Limits(folder, -1, 2_000);
         var test = new TestGraph(kind, folder.resolve("large"), TestGraph.PEOPLE, limits);
         test.commit(
                 test.person("ann", "age", 40, "city", "Ulm"),

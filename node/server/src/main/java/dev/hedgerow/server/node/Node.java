@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.graph.LoadRequest;
 import java.lang.System.Logger.Level;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cypher.Cypher;
@@ -14,7 +15,6 @@ import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.HedgerowException;
@@ -80,7 +80,7 @@ public final class Node implements AutoCloseable {
         var operations = new Operations(store, environment);
         var graphs =
                 new Graphs(
-                        store, environment, LoadLimits.in(configuration.data().resolve("uploads")));
+                        store, environment, LoadRequest.Limits.in(configuration.data().resolve("uploads")));
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         var queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -56,7 +56,7 @@ final class GraphRoutes {
                             page.graphs().stream().map(GraphViews::graph).toList(),
                             page.next().map(String::valueOf)));
         }
-        List<Graphs.CatalogEntry> entries =
+        List<CatalogEntry> entries =
                 graphs.list(principal, call.given("match").orElse("*"), call.query("after"), limit);
         Optional<String> next =
                 entries.size() == limit ? Optional.of(entries.getLast().name()) : Optional.empty();

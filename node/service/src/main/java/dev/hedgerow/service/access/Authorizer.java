@@ -1,5 +1,6 @@
 package dev.hedgerow.service.access;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
@@ -88,7 +89,7 @@ public final class Authorizer {
     }
 
     /** {@link #graph(Principal, AccessLevel, String, String)} at the reader's timestamp. */
-    public Graphs.CatalogEntry graph(
+    public CatalogEntry graph(
             Reader reader, Principal principal, AccessLevel needed, String what, String nameOrId) {
         check(principal, needed, what);
         GraphId id =
@@ -96,7 +97,7 @@ public final class Authorizer {
                         ? new GraphId(nameOrId)
                         : graphs.find(reader, principal.tenant(), nameOrId)
                                 .orElseThrow(() -> missing(principal, nameOrId));
-        Graphs.CatalogEntry entry = graphs.entry(reader, id);
+        CatalogEntry entry = graphs.entry(reader, id);
         if (!principal.scope().includes(id) || !entry.tenant().equals(principal.tenant())) {
             throw missing(principal, nameOrId);
         }
@@ -167,14 +168,14 @@ public final class Authorizer {
 
     /** The name of a graph that the caller can access; empty if it was deleted. */
     public Optional<String> name(GraphId id) {
-        return graphs.find(id).map(Graphs.CatalogEntry::name);
+        return graphs.find(id).map(CatalogEntry::name);
     }
 
     private HedgerowException missing(Principal principal, String nameOrId) {
         List<String> names =
                 graphs.list(principal.tenant(), Optional.empty(), NAMES_LOOKED_AT).stream()
                         .filter(entry -> principal.scope().includes(entry.id()))
-                        .map(Graphs.CatalogEntry::name)
+                        .map(CatalogEntry::name)
                         .toList();
         String meant =
                 SpellingSuggester.word(nameOrId, names)

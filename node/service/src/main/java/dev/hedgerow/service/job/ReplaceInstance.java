@@ -1,5 +1,6 @@
 package dev.hedgerow.service.job;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.graph.Graphs;
@@ -134,6 +135,6 @@ public final class ReplaceInstance implements OperationType<ReplaceInstance.Requ
     }
 
     private String name(GraphId graph) {
-        return graphs.find(graph).map(Graphs.CatalogEntry::name).orElse(graph.value());
+        return graphs.find(graph).map(CatalogEntry::name).orElse(graph.value());
     }
 }

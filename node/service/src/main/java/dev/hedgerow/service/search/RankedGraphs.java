@@ -3,7 +3,7 @@ package dev.hedgerow.service.search;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.Graphs.CatalogEntry;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;

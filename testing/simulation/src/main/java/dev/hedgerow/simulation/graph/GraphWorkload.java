@@ -1,8 +1,8 @@
 package dev.hedgerow.simulation.graph;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.simulation.InvariantViolation;
@@ -25,14 +25,14 @@ final class GraphWorkload implements Workload {
     /**
      * Limits that make all, some or no loads and merges use a bulk load, with small sort buffers.
      */
-    private static final List<LoadLimits> LOADS =
+    private static final List<LoadRequest.Limits> LOADS =
             List.of(loads(-1), loads(-1), loads(300), loads(1_000_000));
 
     private final GraphScenario scenario;
     private final Machine machine;
     private final ClientHistory clientHistory = new ClientHistory();
     private final List<WriterClient> writers = new ArrayList<>();
-    private final LoadLimits loads;
+    private final LoadRequest.Limits loads;
     private Optional<GraphId> graph = Optional.empty();
     private final List<ReaderClient> readers = new ArrayList<>();
 
@@ -48,8 +48,8 @@ final class GraphWorkload implements Workload {
         readers.add(new ReaderClient(clientHistory, world.random()));
     }
 
-    private static LoadLimits loads(long transactionBytes) {
-        return new LoadLimits(LoadLimits.temporary().folder(), transactionBytes, 500);
+    private static LoadRequest.Limits loads(long transactionBytes) {
+        return new LoadRequest.Limits(LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.hedgerow.simulation.update;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
-import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
@@ -43,7 +43,7 @@ final class UpdateWorkload implements Workload {
     private final Machine machine;
     private final UpdateHistory history = new UpdateHistory();
     private final List<UpdateClient> clients = new ArrayList<>();
-    private final LoadLimits loads;
+    private final LoadRequest.Limits loads;
     private Optional<GraphId> graph = Optional.empty();
 
     UpdateWorkload(SimulatedWorld world, UpdateScenario scenario) {
@@ -51,7 +51,7 @@ final class UpdateWorkload implements Workload {
         machine = new Machine(world, scenario.syncLies(), JUMP);
         // in some runs every statement is too large for one transaction, and uses a bulk load
         int transactionBytes = world.random().nextInt(4) == 0 ? -1 : 1_000_000;
-        loads = new LoadLimits(LoadLimits.temporary().folder(), transactionBytes, 500);
+        loads = new LoadRequest.Limits(LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
         int count = world.random().nextInt(2, 5);
         for (int client = 0; client < count; client++) {
             clients.add(new UpdateClient(history, world.random()));

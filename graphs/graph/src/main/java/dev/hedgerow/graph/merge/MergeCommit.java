@@ -1,0 +1,109 @@
+package dev.hedgerow.graph.merge;
+
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.Optional;
+import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Store.Outcome;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.MergePolicy;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.Counts;
+/**
+ * The transaction that ends a merge or a restore, in memory or in bulk: its preconditions, its log
+ * entry and its idempotency receipt.
+ */
+final class MergeCommit {
+    private MergeCommit() {}
+
+    /** Ends the transaction without a write. */
+    static final class MergeAborted extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient MergeOutcome outcome;
+
+        MergeAborted(MergeOutcome outcome) {
+            super("stopped", null, false, false);
+            this.outcome = outcome;
+        }
+
+        MergeOutcome outcome() {
+            return outcome;
+        }
+    }
+
+    /** Runs the transaction that creates the merge commit. */
+    static MergeOutcome run(
+            GraphContext graphContext,
+            MergeRequest request,
+            byte[] digest,
+            Function<Transaction, Counts> transaction) {
+        var options =
+                graphContext
+                        .options(request.idempotencyKey())
+                        .withTimeout(TransactionOptions.TIMEOUT_MAX);
+        Function<Transaction, Counts> withReceipt =
+                tx -> {
+                    Counts counts = transaction.apply(tx);
+                    tx.setIdempotentResult(
+                            new IdempotencyRecord(digest, counts, Optional.empty()).encode());
+                    return counts;
+                };
+        try {
+            return switch (graphContext.store().transact(options, withReceipt)) {
+                case Outcome.Committed<Counts>(Counts counts, CommitTimestamp commitTimestamp) ->
+                        new MergeOutcome.Merged(commitTimestamp, counts, false);
+                case Outcome.Replayed<Counts>(byte[] receipt, CommitTimestamp commitTimestamp) ->
+                        new MergeOutcome.Merged(
+                                commitTimestamp,
+                                IdempotencyRecord.decode(receipt, digest).counts(),
+                                true);
+            };
+        } catch (MergeAborted mergeAborted) {
+            return mergeAborted.outcome();
+        }
+    }
+
+    /** Ends the transaction unless both branches have the requested heads. */
+    static void checkHeads(BranchOverlay ours, BranchOverlay theirs, MergeRequest request) {
+        checkHead(ours, request.into(), request.ifHeads().into());
+        checkHead(theirs, request.from(), request.ifHeads().from());
+    }
+
+    /** Ends the transaction unless the branch has the requested head. */
+    static void checkHead(BranchOverlay state, String branch, Optional<CommitTimestamp> requested) {
+        if (requested.isPresent()) {
+            CommitTimestamp head = state.head();
+            if (!head.equals(requested.get())) {
+                throw new MergeAborted(new MergeOutcome.HeadMoved(branch, head));
+            }
+        }
+    }
+
+    /** The log entry of the merge. */
+    static CommitCodec.Head head(
+            MergeRequest request, CommitTimestamp merged, SchemaMerge.Result schema) {
+        return new CommitCodec.Head(
+                request.actor(),
+                request.message().isEmpty() ? "merge " + request.from() : request.message(),
+                Optional.of(merged),
+                schema.version(),
+                canKeepRows(request, schema.rows().schema()));
+    }
+
+    /** Whether resolutions or the schema can settle a conflict in favour of the branch. */
+    private static boolean canKeepRows(MergeRequest request, Schema schema) {
+        return request.otherwise().isPresent()
+                || !request.resolutions().isEmpty()
+                || Stream.concat(schema.nodes().stream(), schema.edges().stream())
+                        .flatMap(type -> type.properties().stream())
+                        .anyMatch(property -> property.merge() != MergePolicy.MANUAL);
+    }
+}
