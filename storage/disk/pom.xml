@@ -9,7 +9,4 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>disk</artifactId>
-  <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-  </dependencies>
 </project>

@@ -1,10 +1,8 @@
 package dev.hedgerow.client;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.List;
 import java.util.Optional;
 
 /** Creates, lists and revokes access keys for the DynamoDB API. */
@@ -16,7 +14,7 @@ public final class AccessKeys {
     }
 
     /** Creates a key. Only this response contains its secret. */
-    public AccessKey create(CreateRequest requested) {
+    public AccessKey create(AccessKey.CreateKey requested) {
         return transport.post("/v1/keys", requested, null, AccessKey.class);
     }
 
@@ -31,20 +29,4 @@ public final class AccessKeys {
         return transport.delete("/v1/keys/" + Paths.segment(id), null, AccessKey.Revoked.class);
     }
 
-    /**
-     * A request to create an access key.
-     *
-     * @param name of the holder
-     * @param tables table names, or prefixes that end with {@code *}; none for an empty list, all
-     *     when absent
-     * @param actions DynamoDB operations, or {@code read}, {@code write}, {@code admin}; none for
-     *     an empty list, {@code read} when absent
-     * @param validSeconds unlimited when empty
-     */
-    @JsonInclude(JsonInclude.Include.NON_ABSENT)
-    public record CreateRequest(
-            String name,
-            Optional<List<String>> tables,
-            Optional<List<String>> actions,
-            Optional<Long> validSeconds) {}
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.History;
-import dev.hedgerow.client.http.Problem;
+import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Violation;
 import java.util.Arrays;

@@ -3,7 +3,6 @@ package dev.hedgerow.client;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.Map;
 import java.util.Optional;
 
 /** Lists and changes the members of a cluster. */
@@ -41,7 +40,7 @@ public final class ClusterMembers {
     /** Makes another member the leader of a group. */
     public Cluster transfer(String node, int group) {
         return transport.post(
-                "/v1/cluster/leader", Map.of("node", node, "group", group), null, Cluster.class);
+                "/v1/cluster/leader", new Cluster.ChangeLeader(node, Optional.of(group)), null, Cluster.class);
     }
 
     /**

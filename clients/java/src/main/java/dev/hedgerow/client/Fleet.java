@@ -1,7 +1,7 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.Instance;
-import dev.hedgerow.api.Placement;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;

@@ -1,5 +1,8 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.client.http.Json;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
@@ -12,7 +15,6 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,12 +45,12 @@ public final class GraphClient {
      * Plans the migration of a branch to the schema, or lists why it is impossible. Changes
      * nothing.
      */
-    public Schema.Plan planSchema(Schema.SchemaRequest requested) {
+    public Schema.Plan planSchema(Schema.ChangeSchema requested) {
         return transport.post(path("/schema/plan"), requested, null, Schema.Plan.class);
     }
 
     /** Starts the migration of a branch to the schema. Returns no operation if nothing changes. */
-    public Schema.Plan applySchema(Schema.SchemaRequest requested) {
+    public Schema.Plan applySchema(Schema.ChangeSchema requested) {
         return transport.post(path("/schema/apply"), requested, null, Schema.Plan.class);
     }
 
@@ -59,10 +61,8 @@ public final class GraphClient {
 
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("name", name);
-        body.put("from", from);
-        return transport.post(path("/branches"), body, null, History.Branch.class);
+        var body = new History.CreateBranch(name, Optional.of(from));
+return transport.post(path("/branches"), body, null, History.Branch.class);
     }
 
     public History.Branch deleteBranch(String name) {
@@ -111,11 +111,8 @@ public final class GraphClient {
      */
     public WriteResult mutate(
             String branch, List<?> rows, Optional<String> message, @Nullable String key) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("on", branch);
-        body.put("ops", rows);
-        message.ifPresent(text -> body.put("message", text));
-        return transport.post(path("/mutate"), body, key, WriteResult.class);
+        var body = new Row.Mutate(Optional.of(branch), Json.objects(rows), Optional.empty(), message, Optional.empty());
+return transport.post(path("/mutate"), body, key, WriteResult.class);
     }
 
     /** Sends files, which are loaded as one commit or not at all. */
@@ -139,10 +136,8 @@ public final class GraphClient {
 
     /** Previews a merge. Changes nothing. */
     public History.MergePreview previewMerge(String from, String into) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("from", from);
-        body.put("into", into);
-        return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
+        var body = new History.PreviewMerge(from, Optional.of(into), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
     }
 
     /** Fails with {@code merge_conflict}, which lists the conflicts that need a resolution. */
@@ -167,11 +162,8 @@ public final class GraphClient {
 
     /** Asks for the merge of a branch, for callers that may not merge it themselves. */
     public Review openReview(String from, String into, String message) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("from", from);
-        body.put("into", into);
-        body.put("message", message);
-        return transport.post(path("/reviews"), body, null, Review.class);
+        var body = new Review.OpenReview(from, Optional.of(into), Optional.empty(), Optional.of(message));
+return transport.post(path("/reviews"), body, null, Review.class);
     }
 
     /** The newest requests to merge a branch. */
@@ -191,13 +183,13 @@ public final class GraphClient {
      */
     public Review closeReview(String id, String reason) {
         String path = path("/reviews/" + Paths.segment(id) + "/close");
-        return transport.post(path, Map.of("reason", reason), null, Review.class);
+        return transport.post(path, new Review.CloseReview(Optional.of(reason)), null, Review.class);
     }
 
     /** Gives a review back to its author, with a message that says what to change. */
     public Review returnReview(String id, String message) {
         String path = path("/reviews/" + Paths.segment(id) + "/return");
-        return transport.post(path, Map.of("message", message), null, Review.class);
+        return transport.post(path, new Review.ReturnReview(message), null, Review.class);
     }
 
     /**
@@ -205,7 +197,7 @@ public final class GraphClient {
      * of the graph fails and there is no reason.
      */
     public WriteResult mergeReview(
-            String id, Review.Merge merge, Consumer<Operation.Progress> progress) {
+            String id, Review.MergeReview merge, Consumer<Operation.Progress> progress) {
         String path = path("/reviews/" + Paths.segment(id) + "/merge");
         var request = transport.withKey(transport.request(path), null);
         return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
@@ -265,11 +257,8 @@ public final class GraphClient {
     }
 
     private Release release(String action, String branch, Optional<String> commit) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("action", action);
-        body.put("branch", branch);
-        commit.ifPresent(id -> body.put("commit", id));
-        return transport.post(path("/release"), body, null, Release.class);
+        var body = new Release.ChangeRelease(action, Optional.of(branch), commit);
+return transport.post(path("/release"), body, null, Release.class);
     }
 
     private String path(String rest) {

@@ -6,9 +6,7 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +31,8 @@ public final class Graphs {
      * @param key the idempotency key; generated when null
      */
     public Graph create(String name, String schema, String file, @Nullable String key) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("name", name);
-        body.put("schema", schema);
-        body.put("file", file);
-        return transport.post("/v1/graphs", body, key, Graph.class);
+        var body = new Graph.CreateGraph(name, schema, Optional.of(file));
+return transport.post("/v1/graphs", body, key, Graph.class);
     }
 
     public Graph.Page list(Optional<Integer> limit, Optional<String> after) {
@@ -84,13 +79,13 @@ public final class Graphs {
      *
      * @param planned receives the number of graphs after each page
      */
-    public List<Schema.GraphPlan> planSchema(Schema.GraphsRequest requested, LongConsumer planned) {
+    public List<Schema.GraphPlan> planSchema(Schema.ChangeGraphs requested, LongConsumer planned) {
         var groups = new Schema.GraphPlans.Groups();
         long count = 0;
         Optional<String> after = Optional.empty();
         do {
             var page =
-                    new Schema.GraphsRequest(
+                    new Schema.ChangeGraphs(
                             requested.graphs(), requested.schema(), requested.file(), after);
             Schema.GraphPlans plans =
                     transport.post("/v1/schema/plan", page, null, Schema.GraphPlans.class);
@@ -103,7 +98,7 @@ public final class Graphs {
     }
 
     /** Starts the migration of all graphs whose names match, as one operation. */
-    public Operation applySchema(Schema.GraphsRequest requested) {
+    public Operation applySchema(Schema.ChangeGraphs requested) {
         return transport.post("/v1/schema/apply", requested, null, Operation.class);
     }
 
@@ -114,7 +109,7 @@ public final class Graphs {
 
     /** Renames the graph. Its id does not change. */
     public Graph rename(String name, String next) {
-        Map<String, String> body = Map.of("name", next);
-        return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
+        var body = new Graph.RenameGraph(next);
+return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
     }
 }

@@ -1,11 +1,9 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.NodeStatus.Health;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.api.Backup;
 import dev.hedgerow.client.http.Transport;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** The version and readiness of the node at an address. */
 public final class Node {
@@ -32,16 +30,9 @@ public final class Node {
      * @param folder an absolute path to a new or empty folder
      */
     public Backup backup(String folder) {
-        return transport.post("/v1/backup", Map.of("folder", folder), null, Backup.class);
+        return transport.post("/v1/backup", new Backup.CreateBackup(folder), null, Backup.class);
     }
 
-    /** The versions of the node and its parts. */
-    public record Version(
-            String version, String java, String storage, Optional<Instant> startedAt) {}
 
-    /** Whether the node accepts requests, and the checks that decide it. */
-    public record Health(String status, List<Check> checks) {}
 
-    /** The result of one check. */
-    public record Check(String name, boolean ok, String detail) {}
 }

@@ -1,10 +1,8 @@
 package dev.hedgerow.client;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.List;
 import java.util.Optional;
 
 /** Creates, lists and revokes access tokens. */
@@ -16,7 +14,7 @@ public final class Tokens {
     }
 
     /** Creates a token. Only this response contains its secret. */
-    public Token create(CreateRequest requested) {
+    public Token create(Token.CreateToken requested) {
         return transport.post("/v1/tokens", requested, null, Token.class);
     }
 
@@ -36,21 +34,4 @@ public final class Tokens {
         return transport.get("/v1/tokens/self", Token.Self.class);
     }
 
-    /**
-     * A request to create an access token.
-     *
-     * @param name the actor that commits and operations will name
-     * @param right {@code read}, {@code write} or {@code administer}
-     * @param graphs the graphs that it can see; none for an empty list, all when absent
-     * @param branches the prefix of the branches that it can write to; none for an empty text, all
-     *     when absent
-     * @param validSeconds unlimited when empty
-     */
-    @JsonInclude(JsonInclude.Include.NON_ABSENT)
-    public record CreateRequest(
-            String name,
-            String right,
-            Optional<List<String>> graphs,
-            Optional<String> branches,
-            Optional<Long> validSeconds) {}
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Row;
+import dev.hedgerow.api.Query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -215,7 +217,7 @@ class HedgerowTest {
                  "truncated": false, "statistics": {"rows": 2}}\
                 """);
 
-        QueryResult queryResult = node.graph("g").query(Query.of("RETURN 1").atLeast("co_1"));
+        QueryResult queryResult = node.graph("g").query(Query.builder("RETURN 1").minCommit("co_1").build());
 
         assertThat(queryResult.rows().get(1).getFirst()).isNull();
         assertThat(fakeNode.calls.getFirst().body())

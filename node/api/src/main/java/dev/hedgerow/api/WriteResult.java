@@ -7,21 +7,13 @@ import java.util.Optional;
 /**
  * The result of a write: its commit and the changed rows.
  *
- * @param counts by type
+ * @param counts the numbers of inserted, changed and deleted rows by type
  * @param replayed whether this is the first response to a repeated request
- * @param preview whether nothing was written
+ * @param preview whether this is a preview. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them
- * @param read the number of rows of a load
+ * @param read for a load, the number of rows read, also rows without a change
  */
-public record WriteResult(
-        String graph,
-        String branch,
-        String commit,
-        Map<String, Counts> counts,
-        boolean replayed,
-        Optional<Boolean> preview,
-        Optional<List<History.Change>> diff,
-        Optional<Long> read) {
+public record WriteResult(String graph, String branch, String commit, Map<String, Counts> counts, boolean replayed, Optional<Boolean> preview, Optional<List<History.Change>> diff, Optional<Long> read) {
     /** The result of a commit. */
     public static WriteResult committed(
             String graph,

@@ -1,5 +1,6 @@
 package dev.hedgerow.server;
 
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -24,9 +25,8 @@ import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
-import dev.hedgerow.server.status.Readiness;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.server.status.Version;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.Backups;
@@ -120,7 +120,7 @@ public final class Main {
                 return;
             }
             if (words.contains("--version")) {
-                print("hedgerow " + Version.ofBuild());
+                print("hedgerow " + buildVersion());
                 return;
             }
             if (command.equals("config")) {
@@ -366,32 +366,32 @@ public final class Main {
     private Routes routes(PrometheusMeterRegistry meters) {
         List<Route> rest = restContext.routes();
         var routes = new ArrayList<Route>(rest);
-        routes.add(new McpRoute(rest, restContext::authenticate, Version.ofBuild(), world).route());
+        routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
         routes.addAll(
                 new StatusRoutes(this::checks, this::version, meters, world.random()).routes());
         return new Routes(routes);
     }
 
-    private List<Readiness.Check> checks() {
-        var checks = new ArrayList<Readiness.Check>();
+    private List<NodeStatus.Check> checks() {
+        var checks = new ArrayList<NodeStatus.Check>();
         checks.add(
                 restContext.isOpen()
-                        ? Readiness.Check.passed("started")
-                        : new Readiness.Check("started", false, "the node is starting"));
+                        ? NodeStatus.Check.passed("started")
+                        : new NodeStatus.Check("started", false, "the node is starting"));
         if (configuration.listening().dynamodb().isPresent()) {
             checks.add(
                     tables.get().isPresent()
-                            ? Readiness.Check.passed("dynamodb")
-                            : new Readiness.Check("dynamodb", false, "the port is not open yet"));
+                            ? NodeStatus.Check.passed("dynamodb")
+                            : new NodeStatus.Check("dynamodb", false, "the port is not open yet"));
         }
         node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);
         return checks;
     }
 
-    private static Readiness.Check clusterCheck(Duration lag) {
+    private static NodeStatus.Check clusterCheck(Duration lag) {
         return lag.compareTo(LAG_MAX) <= 0
-                ? Readiness.Check.passed("cluster")
-                : new Readiness.Check(
+                ? NodeStatus.Check.passed("cluster")
+                : new NodeStatus.Check(
                         "cluster",
                         false,
                         "reads wait for %d ms: the node reaches no leader, or is behind; see 'hedgerow cluster status' on another node"
@@ -399,7 +399,7 @@ public final class Main {
     }
 
     private Version version() {
-        return new Version(Version.ofBuild(), Runtime.version().toString(), "RocksDB", startedAt);
+        return new Version(buildVersion(), Runtime.version().toString(), "RocksDB", startedAt);
     }
 
     /** Ends the process with exit code 0. Without it, a JVM that gets a signal exits with 143. */
@@ -424,4 +424,12 @@ public final class Main {
             throw HedgerowException.causedBy(e, Failure.CANCELLED, "The node was interrupted");
         }
     }
+
+
+    /** The version of this build, {@code development} outside an archive. */
+    private static String buildVersion() {
+        String version = Main.class.getPackage().getImplementationVersion();
+        return version == null ? "development" : version;
+    }
+
 }

@@ -2,7 +2,6 @@ package dev.hedgerow.disk;
 
 
 
-import dev.hedgerow.kernel.KeyedBytes;
 import java.util.Iterator;
 
 /** Temporary storage for sorted runs. */

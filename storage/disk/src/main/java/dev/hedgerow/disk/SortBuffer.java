@@ -1,6 +1,5 @@
 package dev.hedgerow.disk;
 
-import dev.hedgerow.kernel.KeyedBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -1,6 +1,5 @@
 package dev.hedgerow.disk;
 
-import dev.hedgerow.kernel.KeyedBytes;
 import java.util.Iterator;
 
 /** A sorted run, which can be read once. Closing it releases its space. */

@@ -1,6 +1,6 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.store.sort.MergedRuns;
 import dev.hedgerow.store.sort.RunFiles;
 import dev.hedgerow.disk.RunStorage;

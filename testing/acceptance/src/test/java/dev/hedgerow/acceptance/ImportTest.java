@@ -2,7 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import dev.hedgerow.packagednode.PackagedNode;

@@ -9,7 +9,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -36,12 +36,11 @@ class KillTest {
     private static final int WRITERS = 4;
     private static final Set<String> LOST = Set.of("outcome_unknown", "unavailable");
     private static final Query COUNT =
-            Query.of(
+            Query.builder(
                             """
                             MATCH (a:Account) OPTIONAL MATCH (a)-[p:Pays]->(:Account)
                             RETURN count(DISTINCT a.code), count(p)\
-                            """)
-                    .within(Duration.ofSeconds(30));
+                            """).timeout(Duration.ofSeconds(30)).build();
 
     @TempDir Path folder;
     private final long seed = Seeds.next();
@@ -164,7 +163,7 @@ class KillTest {
                 .as("seed %d", seed)
                 .containsEntry("Account", 2 * entries)
                 .containsEntry("Pays", entries);
-        QueryResult queryResult = ledger.graph().query(COUNT.atLeast(truth.commit()));
+        QueryResult queryResult = ledger.graph().query(COUNT.toBuilder().minCommit(truth.commit()).build());
         assertThat(queryResult.rows())
                 .as("Cypher; seed %d", seed)
                 .hasToString("[[%d, %d]]".formatted(2 * entries, entries));

@@ -1,5 +1,6 @@
 package dev.hedgerow.acceptance;
 
+import dev.hedgerow.api.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Review;
@@ -7,8 +8,7 @@ import dev.hedgerow.client.Address;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Tokens;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.packagednode.PackagedNode;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -62,12 +62,7 @@ class McpTest {
         agentToken =
                 person.tokens()
                         .create(
-                                new Tokens.CreateRequest(
-                                        "robin",
-                                        "write",
-                                        Optional.empty(),
-                                        Optional.of("agent/"),
-                                        Optional.empty()))
+                                new Token.CreateToken("robin", Optional.of("write"), Optional.empty(), Optional.of("agent/"), Optional.empty()))
                         .token()
                         .orElseThrow();
     }
@@ -87,7 +82,7 @@ class McpTest {
 
     private void write(String branch, String cypher) {
         var query = Query.of(cypher);
-        assertThat(graph.query(query.at(branch)).written()).isPresent();
+        assertThat(graph.query(query.toBuilder().at(branch).build()).written()).isPresent();
     }
 
     private McpClient.SyncBuilder client(String token) {
@@ -141,7 +136,7 @@ class McpTest {
         assertThat(reviews.at("/reviews/0/returned/message").asString()).isEqualTo("when?");
         assertThat(reviews.path("next_step").asString()).contains("call merge again");
         var merging =
-                new Review.Merge(
+                new Review.MergeReview(
                         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         graph.mergeReview(review.id(), merging, _ -> {});
         assertThat(graph.review(review.id()).state()).isEqualTo("merged");

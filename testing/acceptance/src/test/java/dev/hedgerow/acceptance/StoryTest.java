@@ -12,8 +12,8 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class StoryTest {
         assertThat(again.log("main", Optional.of(100), Optional.empty()).commits()).isEqualTo(log);
         assertThat(again.branches()).extracting(History.Branch::name).contains("closing", "main");
         QueryResult queryResult =
-                again.query(Query.of("MATCH (a:Airport) RETURN count(*)").atLeast(before.commit()));
+                again.query(Query.builder("MATCH (a:Airport) RETURN count(*)").minCommit(before.commit()).build());
         assertThat(queryResult.rows()).hasToString("[[3375]]");
         assertThat(again.release("main").freshness().state()).isEqualTo("fresh");
         node.terminate();
@@ -140,7 +140,7 @@ class StoryTest {
     private static void theAnswersAreKnown(GraphClient graph) {
         QueryResult busiest = graph.query(Query.of(BUSIEST));
         assertThat(busiest.rows().getFirst()).hasToString("[ATL, 829034]");
-        QueryResult hops = graph.query(Query.of(TWO_HOPS).with(Map.of("from", "ABE")));
+        QueryResult hops = graph.query(Query.builder(TWO_HOPS).parameters(Map.of("from", "ABE")).build());
         assertThat(hops.rows()).hasToString("[[208]]");
         QueryResult routes = graph.query(Query.of(TOTALS));
         assertThat(routes.rows().getFirst().getFirst()).hasToString("5366");
@@ -165,7 +165,7 @@ class StoryTest {
                         OPTIONAL MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'})
                         RETURN count(DISTINCT a.iata), max(r.flights)\
                         """);
-        QueryResult seen = graph.query(query.atLeast(merged.commit()));
+        QueryResult seen = graph.query(query.toBuilder().minCommit(merged.commit()).build());
         assertThat(seen.rows()).hasToString("[[3375, 365]]");
     }
 

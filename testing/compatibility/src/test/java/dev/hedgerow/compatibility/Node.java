@@ -1,7 +1,6 @@
 package dev.hedgerow.compatibility;
 
 import dev.hedgerow.api.AccessKey;
-import dev.hedgerow.client.AccessKeys;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.net.URI;
@@ -42,7 +41,7 @@ final class Node implements AutoCloseable {
         return node.client(Duration.ofSeconds(10))
                 .keys()
                 .create(
-                        new AccessKeys.CreateRequest(
+                        new AccessKey.CreateKey(
                                 name, Optional.of(tables), Optional.of(actions), Optional.empty()));
     }
 

@@ -3,7 +3,7 @@ package dev.hedgerow.simulationruntime;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.hedgerow.torture;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.client.QueryRows;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.torture.Registers.Outcome;
 import dev.hedgerow.torture.TransferWorkload.Ledger;
 import dev.hedgerow.torture.TransferWorkload.Totals;
@@ -70,7 +70,7 @@ final class GraphAccounts implements TransferWorkload.Accounts {
                         "amount",
                         transfer.amount());
         try {
-            var _ = graph(node).query(TRANSFER.with(values));
+            var _ = graph(node).query(TRANSFER.toBuilder().parameters(values).build());
             return Outcome.WRITTEN;
         } catch (ClientException e) {
             return Failures.outcome(e);
@@ -99,7 +99,7 @@ final class GraphAccounts implements TransferWorkload.Accounts {
             accounts.rows().forEach(row -> balances.put(number(row.get(0)), number(row.get(1))));
             var transfers = new ArrayList<Transfer>();
             // a write with an unknown outcome can still take effect between the two queries
-            try (QueryRows rows = graph(node).rows(TRANSFERS.at(accounts.commit()))) {
+            try (QueryRows rows = graph(node).rows(TRANSFERS.toBuilder().at(accounts.commit()).build())) {
                 for (var row = rows.row(); row.isPresent(); row = rows.row()) {
                     List<@Nullable Object> cells = row.orElseThrow();
                     transfers.add(

@@ -1,7 +1,6 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.api.AccessKey;
-import dev.hedgerow.client.AccessKeys;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.net.URI;
 import java.time.Duration;
@@ -34,7 +33,7 @@ public final class TableClients {
                 node.client(PATIENCE)
                         .keys()
                         .create(
-                                new AccessKeys.CreateRequest(
+                                new AccessKey.CreateKey(
                                         "torture",
                                         Optional.of(List.of("*")),
                                         Optional.of(List.of("admin", "read", "write")),

@@ -1,6 +1,6 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Freshness;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;

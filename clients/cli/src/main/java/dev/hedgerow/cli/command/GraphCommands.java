@@ -1,6 +1,6 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Freshness;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
@@ -164,7 +164,7 @@ public final class GraphCommands {
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message) {
-        var restore = new History.Restore(at, graphAddress.branch(), ifHead, message, preview);
+        var restore = new History.Restore(at, Optional.of(graphAddress.branch()), ifHead, message, Optional.of(preview));
         WriteResult result;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =

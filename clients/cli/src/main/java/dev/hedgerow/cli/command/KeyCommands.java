@@ -4,7 +4,6 @@ import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.AccessKeys;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +48,7 @@ public final class KeyCommands {
                             description = "How long, such as 12h or 30d; default: never expires")
                     Optional<String> valid) {
         var requested =
-                new AccessKeys.CreateRequest(
+                new AccessKey.CreateKey(
                         name,
                         Optional.ofNullable(tables),
                         Optional.ofNullable(actions),

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Session;
@@ -7,7 +8,6 @@ import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Node;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +32,8 @@ public final class NodeCommands {
             description = "Show the state of the node, its graphs and running operations")
     int status() {
         HedgerowClient node = session.node();
-        Node.Version version = node.node().version();
-        Node.Health health = node.node().ready();
+        NodeStatus.Version version = node.node().version();
+        NodeStatus.Health health = node.node().ready();
         List<Graph> graphs = node.graphs().all();
         Operation.Page inFlight =
                 node.operations()
@@ -96,7 +96,7 @@ public final class NodeCommands {
         Map<String, String> versions = new LinkedHashMap<>();
         versions.put("command", Versions.own());
         try {
-            Node.Version version = session.node().node().version();
+            NodeStatus.Version version = session.node().node().version();
             versions.put("node", version.version());
             versions.put("java", version.java());
             versions.put("storage", version.storage());

@@ -1,7 +1,8 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.NodeStatus;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.hedgerow.api.Freshness;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Token;
@@ -11,7 +12,6 @@ import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Node;
 import dev.hedgerow.kernel.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class NodeDiagnosis {
 
     List<CheckResult> findings() {
         HedgerowClient node = session.node();
-        Node.Version version = node.node().version();
+        NodeStatus.Version version = node.node().version();
         good("node", "%s answers, %s".formatted(node.address().url(), version.version()));
         version(version);
         ready(node);
@@ -78,7 +78,7 @@ final class NodeDiagnosis {
         findings.add(new CheckResult(check, State.BAD, found, todo));
     }
 
-    private void version(Node.Version version) {
+    private void version(NodeStatus.Version version) {
         if (version.version().equals(Versions.own())) {
             good("version", "command and node are " + version.version());
         } else {

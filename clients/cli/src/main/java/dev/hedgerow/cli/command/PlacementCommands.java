@@ -1,6 +1,6 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Placement;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;

@@ -149,7 +149,7 @@ public final class ReviewCommands {
                             paramLabel = "TEXT",
                             description = "Why it is merged although a check fails")
                     Optional<String> reason) {
-        var merge = new Review.Merge(Optional.empty(), Optional.empty(), message, reason);
+        var merge = new Review.MergeReview(Optional.empty(), Optional.empty(), message, reason);
         return session.answer(
                 session.node().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
                 r ->

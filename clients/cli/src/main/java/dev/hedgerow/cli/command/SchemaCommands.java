@@ -57,7 +57,7 @@ public final class SchemaCommands {
         if (isPattern(graphAddress)) {
             return planGraphs(graphAddress, schema);
         }
-        Schema.SchemaRequest requested = wanted(graphAddress, schema);
+        Schema.ChangeSchema requested = wanted(graphAddress, schema);
         Schema.Plan plan = session.node().graph(graphAddress.graph()).planSchema(requested);
         int shown = session.answer(plan, this::print);
         return plan.refusals().isEmpty() ? shown : Failure.SCHEMA_INVALID.kind().exitCode();
@@ -93,13 +93,9 @@ public final class SchemaCommands {
         return true;
     }
 
-    private static Schema.GraphsRequest ofGraphs(GraphAddress graphAddress, Path file)
+    private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, Path file)
             throws IOException {
-        return new Schema.GraphsRequest(
-                graphAddress.graph(),
-                InputFiles.text(file),
-                file.getFileName().toString(),
-                Optional.empty());
+        return new Schema.ChangeGraphs(graphAddress.graph(), InputFiles.text(file), Optional.of(file.getFileName().toString()), Optional.empty());
     }
 
     private int planGraphs(GraphAddress graphAddress, Path file) throws IOException {
@@ -200,13 +196,9 @@ public final class SchemaCommands {
         return OperationCommands.watch(session, operation.get().id());
     }
 
-    private static Schema.SchemaRequest wanted(GraphAddress graphAddress, Path file)
+    private static Schema.ChangeSchema wanted(GraphAddress graphAddress, Path file)
             throws IOException {
-        return new Schema.SchemaRequest(
-                InputFiles.text(file),
-                graphAddress.branch(),
-                file.getFileName().toString(),
-                Optional.empty());
+        return new Schema.ChangeSchema(InputFiles.text(file), Optional.of(graphAddress.branch()), Optional.of(file.getFileName().toString()), Optional.empty());
     }
 
     private void print(Schema.Plan plan) {

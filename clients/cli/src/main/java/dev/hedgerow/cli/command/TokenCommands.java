@@ -5,7 +5,6 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.Tokens;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -65,12 +64,7 @@ public final class TokenCommands {
                             description = "How long, such as 12h or 30d; default: never expires")
                     Optional<String> valid) {
         var requested =
-                new Tokens.CreateRequest(
-                        name,
-                        right.toString(),
-                        Optional.ofNullable(graphs),
-                        branches,
-                        valid.map(text -> Durations.parse(text).toSeconds()));
+                new Token.CreateToken(name, Optional.of(right.toString()), Optional.ofNullable(graphs), branches, valid.map(text -> Durations.parse(text).toSeconds()));
         Token made = session.node().tokens().create(requested);
         return session.answer(
                 made,

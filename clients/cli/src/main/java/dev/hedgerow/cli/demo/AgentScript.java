@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.api.Token;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.WriteResult;
@@ -8,7 +9,6 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
-import dev.hedgerow.client.Tokens;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -52,12 +52,7 @@ final class AgentScript {
         String token =
                 person.tokens()
                         .create(
-                                new Tokens.CreateRequest(
-                                        "agent",
-                                        "write",
-                                        Optional.of(List.of(GRAPH)),
-                                        Optional.of("agent/"),
-                                        Optional.empty()))
+                                new Token.CreateToken("agent", Optional.of("write"), Optional.of(List.of(GRAPH)), Optional.of("agent/"), Optional.empty()))
                         .token()
                         .orElseThrow();
         demoOutput.line("The agent's token writes to branches that begin with agent/ only.");

@@ -3,7 +3,7 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Placement;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.WriteResult;
@@ -14,8 +14,8 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -163,24 +163,22 @@ final class DemoScript {
         demoOutput.line("Airports within two hops of ABE:");
         demoOutput.answer(
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH (a:Airport {iata: $from})-[:Route*1..2]->(b:Airport)
                                                 WHERE b.iata <> $from
                                                 RETURN DISTINCT b.iata AS iata, b.name AS name, b.state AS state
                                                 ORDER BY iata\
-                                                """)
-                                        .with(Map.of("from", "ABE"))),
+                                                """).parameters(Map.of("from", "ABE")).build()),
                 4);
         demoOutput.line("A shortest path from ABE to Barrow, in the north of Alaska:");
         demoOutput.answer(
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH p = shortestPath((a:Airport {iata: $from})-[:Route*1..6]->(b:Airport {iata: $to}))
                                                 RETURN length(p) AS hops, p AS path\
-                                                """)
-                                        .with(Map.of("from", "ABE", "to", "BRW"))),
+                                                """).parameters(Map.of("from", "ABE", "to", "BRW")).build()),
                 1);
     }
 
@@ -213,13 +211,12 @@ final class DemoScript {
         long begun = demoOutput.now();
         QueryResult queryResult =
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH (a:Airport) OPTIONAL MATCH (:Airport {iata: 'ABE'})-[r:Route]->(b:Airport {iata: 'SFO'})
                                                 WITH count(DISTINCT a.iata) AS airports, max(r.flights) AS abe_to_sfo
                                                 RETURN airports, abe_to_sfo\
-                                                """)
-                                        .atLeast(merged.commit()));
+                                                """).minCommit(merged.commit()).build());
         demoOutput.line(
                 "merged as %s; Cypher saw it %s later:"
                         .formatted(merged.commit(), demoOutput.since(begun)));

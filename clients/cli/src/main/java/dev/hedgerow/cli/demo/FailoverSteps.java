@@ -6,8 +6,8 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -96,9 +96,8 @@ final class FailoverSteps {
     private static long written(GraphClient graph) {
         Object value =
                 graph.query(
-                                Query.of(
-                                                "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'}) RETURN r.flights")
-                                        .at(BRANCH))
+                                Query.builder(
+                                                "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'}) RETURN r.flights").at(BRANCH).build())
                         .rows()
                         .getFirst()
                         .getFirst();

@@ -3,7 +3,7 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Threads;
 import java.util.Set;
 import java.util.TreeSet;

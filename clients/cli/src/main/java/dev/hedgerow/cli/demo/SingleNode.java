@@ -5,7 +5,7 @@ import dev.hedgerow.api.Graph;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -60,8 +60,7 @@ final class SingleNode implements DemoNodes {
         demoOutput.answer(
                 node.graph(name)
                         .query(
-                                Query.of("MATCH (a:Airport) RETURN count(*) AS airports")
-                                        .atLeast(before.commit())),
+                                Query.builder("MATCH (a:Airport) RETURN count(*) AS airports").minCommit(before.commit()).build()),
                 1);
         if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
             throw HedgerowException.of(

@@ -2,7 +2,6 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema.Plan;
-import dev.hedgerow.api.Schema.SchemaRequest;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -118,8 +117,8 @@ final class GraphUpdate {
                         context.address().toString(), graph.schema(Optional.of(branch)).text());
     }
 
-    private SchemaRequest request(String text, String on) {
-        return new SchemaRequest(text, on, context.schemaFile().toString(), Optional.empty());
+    private ChangeSchema request(String text, String on) {
+        return new ChangeSchema(text, Optional.of(on), Optional.of(context.schemaFile().toString()), Optional.empty());
     }
 
     /** What a load would change; with another schema, on a branch that is deleted again. */

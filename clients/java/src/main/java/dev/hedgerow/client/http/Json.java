@@ -1,5 +1,8 @@
 package dev.hedgerow.client.http;
 
+import tools.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
@@ -21,7 +24,13 @@ public final class Json {
                     .withConfigOverride(String.class, o -> o.setNullHandling(EMPTY))
                     .withConfigOverride(List.class, o -> o.setNullHandling(EMPTY))
                     .withConfigOverride(Map.class, o -> o.setNullHandling(EMPTY))
-                    .build();
+                    .changeDefaultPropertyInclusion(i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+.build();
 
     private Json() {}
+
+/** The JSON objects of records or maps. */
+public static List<Map<String, @Nullable Object>> objects(List<?> values) {
+return MAPPER.convertValue(values, new TypeReference<>() {});
+}
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.client.http;
 
+import dev.hedgerow.api.Problem;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
 import java.io.BufferedReader;

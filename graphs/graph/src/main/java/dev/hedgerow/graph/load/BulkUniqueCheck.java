@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;

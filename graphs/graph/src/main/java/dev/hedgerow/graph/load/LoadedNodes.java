@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.schema.EntityType;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.store.Reader.Entry;
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.BranchOverlay;

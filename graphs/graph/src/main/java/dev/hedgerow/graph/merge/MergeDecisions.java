@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;

@@ -188,8 +188,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                     Call.invalid(
                             "%s is not possible at %s, only %s"
                                     .formatted(request.getMethod(), path, allowed));
-            Map<String, Object> document = new LinkedHashMap<>(Problems.document(e));
-            document.put("status", 405);
+            var document = Problems.document(e).withStatus(405);
             return new Reply.Json(405, document, Problems.TYPE, Map.of("Allow", allowed));
         }
         return Problems.reply(

@@ -1,8 +1,9 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.Map;
 /** Converts failures to problem documents (RFC 9457). */
 public final class Problems {
     static final String TYPE = "application/problem+json";
-    private static final String URN = "urn:hedgerow:problem:";
     private static final String RETRY_AFTER_SECONDS = "1";
 
     private Problems() {}
@@ -26,41 +26,17 @@ public final class Problems {
         };
     }
 
-    /** The document without a response, for a line or an event. */
-    public static Map<String, Object> document(HedgerowException exception) {
-        Failure failure = exception.failure();
-        Map<String, Object> document = new LinkedHashMap<>();
-        document.put("type", URN + failure.code());
-        document.put("title", failure.sentence());
-        document.put("status", status(failure));
-        document.put("detail", String.valueOf(exception.getMessage()));
-        document.put("code", failure.code());
-        Map<String, Object> context = new LinkedHashMap<>(exception.context());
-        Object conflicts = context.remove("conflicts");
-        if (!context.isEmpty()) {
-            document.put("context", context);
-        }
-        if (!exception.violations().isEmpty()) {
-            document.put("violations", violations(exception.violations()));
-        }
-        if (conflicts != null) {
-            document.put("conflicts", conflicts);
-        }
-        return document;
-    }
 
-    private static List<Map<String, String>> violations(List<Violation> violations) {
-        return violations.stream()
-                .map(violation -> {
-                    Map<String, String> json = new LinkedHashMap<>();
-                    json.put("place", violation.place());
-                    json.put("problem", violation.problem());
-                    if (!violation.fix().isEmpty()) {
-                        json.put("fix", violation.fix());
-                    }
-                    return json;
-                })
-                .toList();
+
+    /** The document without a response, for a line or an event. */
+    public static Problem document(HedgerowException exception) {
+        Failure failure = exception.failure();
+        Map<String, Object> context = new LinkedHashMap<>(exception.context());
+        List<History.Conflict> conflicts =
+                context.remove("conflicts") instanceof List<?> listed
+                        ? listed.stream().map(History.Conflict.class::cast).toList()
+                        : List.of();
+        return new Problem(Problem.typeOf(failure), failure.sentence(), status(failure), String.valueOf(exception.getMessage()), failure.code(), context, exception.violations(), conflicts);
     }
 
     /** The HTTP status of a failure. Its kind decides, with a few exceptions. */

@@ -3,8 +3,6 @@ package dev.hedgerow.server.http;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;
@@ -25,8 +23,7 @@ final class ProtocolErrors implements Request.Handler {
         int status = response.getStatus();
         HedgerowException problem =
                 HedgerowException.of(failure(status), sentence(request, status));
-        Map<String, Object> document = new LinkedHashMap<>(Problems.document(problem));
-        document.put("status", status);
+        var document = Problems.document(problem).withStatus(status);
         byte[] bytes = JSON.writeValueAsBytes(document);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problems.TYPE);
         response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");

@@ -97,7 +97,7 @@ final class ReplyWriter {
 
     /** Reports a failure: as a problem document, or at the end of a response that has begun. */
     void fail(HedgerowException e) throws IOException {
-        Map<String, Object> document = Problems.document(e);
+        var document = Problems.document(e);
         switch (stage) {
             case NOT_BEGUN, WHOLE -> {
                 response.reset();

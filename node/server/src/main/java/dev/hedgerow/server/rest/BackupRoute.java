@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Backup.CreateBackup;
 import dev.hedgerow.api.Backup;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -21,8 +22,6 @@ final class BackupRoute {
         return List.of(Route.post("/v1/backup", this::backup));
     }
 
-    /** The body of a request to create a backup. */
-    record CreateBackup(String folder) {}
 
     private Reply backup(Call call) {
         Principal principal =

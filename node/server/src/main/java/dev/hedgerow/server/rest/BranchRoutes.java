@@ -1,6 +1,8 @@
 package dev.hedgerow.server.rest;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hedgerow.api.History.Restore;
+import dev.hedgerow.api.History.ChangeBranch;
+import dev.hedgerow.api.History.CreateBranch;
 import dev.hedgerow.api.History;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
@@ -38,19 +40,8 @@ final class BranchRoutes {
                 Route.post("/v1/graphs/{graph}/restore", this::restore));
     }
 
-    /** The body of a request to create a branch. */
-    record CreateBranch(String name, Optional<String> from) {}
 
-    /** The body of a request to change a branch. */
-    record ChangeBranch(@JsonProperty("protected") boolean isProtected) {}
 
-    /** The body of a request to restore a branch. */
-    record Restore(
-            String at,
-            Optional<String> on,
-            Optional<String> ifHead,
-            Optional<String> message,
-            Optional<Boolean> preview) {}
 
     private BranchUseCases branches() {
         return restContext.useCases().branches();

@@ -1,6 +1,6 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.GraphChange;
+import dev.hedgerow.api.History.GraphChange;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.http.EventSink;

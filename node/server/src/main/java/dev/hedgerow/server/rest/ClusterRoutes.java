@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Cluster.ChangeLeader;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
@@ -44,8 +45,6 @@ final class ClusterRoutes {
                 Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
     }
 
-    /** The body of a request to change the leader. */
-    record ChangeLeader(String node, Optional<Integer> group) {}
 
     private ClusterUseCases cluster() {
         return restContext.useCases().cluster();

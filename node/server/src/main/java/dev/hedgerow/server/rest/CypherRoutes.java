@@ -1,5 +1,8 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.QueryResult.QueryLine;
+import dev.hedgerow.api.Query.CheckQuery;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.RunningQueries;
 import dev.hedgerow.api.SlowQueries;
 import dev.hedgerow.query.QueryParameters;
@@ -45,21 +48,7 @@ final class CypherRoutes {
                 Route.delete("/v1/queries/{id}", this::cancel));
     }
 
-    /** The body of a query. */
-    record Query(
-            Optional<String> cypher,
-            Optional<Map<String, @Nullable Object>> parameters,
-            Optional<String> at,
-            Optional<String> minCommit,
-            Optional<Long> timeoutMs,
-            Optional<Integer> maxRows,
-            Optional<Boolean> readOnly,
-            Optional<String> message,
-            Optional<String> merge,
-            Optional<String> id) {}
 
-    /** The body of a check. */
-    record CheckQuery(String cypher, Optional<String> at) {}
 
     private Reply check(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
@@ -81,7 +70,7 @@ final class CypherRoutes {
         var form = form(call);
         boolean streamed = call.accepts("application/x-ndjson");
         Query body = call.body(Query.class);
-        String cypher = body.cypher().orElse("");
+        String cypher = body.cypher();
         if (cypher.isBlank()) {
             throw Call.invalid("The query is empty");
         }
@@ -157,7 +146,7 @@ final class CypherRoutes {
                     result.stream()
                             .run(rows -> {
                                 if (header.compareAndSet(false, true)) {
-                                    lines.line(Map.of("header", QueryViews.header(result, rows)));
+                                    lines.line(QueryLine.of(QueryViews.header(result, rows)));
                                 } else {
                                     // a long result ends with its token
                                     var _ = restContext.authenticated(call);
@@ -167,19 +156,19 @@ final class CypherRoutes {
                                 }
                                 lines.flush();
                             });
-            lines.line(Map.of("summary", QueryViews.summary(summary, milliseconds(begun))));
+            lines.line(QueryLine.of(QueryViews.summary(summary, milliseconds(begun))));
         });
     }
 
     private static Reply lines(
             CypherUseCases.QueryResponse response, CellViews.Form form, double millis) {
         return Reply.lines(lines -> {
-            lines.line(Map.of("header", QueryViews.header(response)));
+            lines.line(QueryLine.of(QueryViews.header(response)));
             var cells = new CellViews(response.answer().version(), form);
             for (List<@Nullable Object> row : response.answer().rows()) {
                 lines.line(cells.row(row));
             }
-            lines.line(Map.of("summary", QueryViews.summary(response.answer(), millis)));
+            lines.line(QueryLine.of(QueryViews.summary(response.answer(), millis)));
         });
     }
 

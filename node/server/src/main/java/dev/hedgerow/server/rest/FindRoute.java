@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.FindResult.FindRequest;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.ViewAddress;
@@ -12,7 +13,6 @@ import dev.hedgerow.service.RowSearch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,22 +31,11 @@ final class FindRoute {
         return List.of(Route.post("/v1/graphs/{graph}/find", this::find));
     }
 
-    /**
-     * The body of a search.
-     *
-     * @param after the {@code next} of the previous page
-     */
-    record Find(
-            String type,
-            Optional<Map<String, @Nullable Object>> where,
-            Optional<String> at,
-            Optional<Integer> limit,
-            Optional<Map<String, @Nullable Object>> after) {}
 
     private Reply find(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("numbers"));
         boolean safe = RestContext.safeNumbers(call);
-        Find body = call.body(Find.class);
+        FindRequest body = call.body(FindRequest.class);
         int limit = body.limit().orElse(LIMIT);
         if (limit < 1 || limit > LIMIT_MAX) {
             throw Call.invalid("'limit' is 1 to %d, not %d".formatted(LIMIT_MAX, limit));

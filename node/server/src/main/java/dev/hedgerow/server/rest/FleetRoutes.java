@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Instance;
-import dev.hedgerow.api.Placement;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;

@@ -1,6 +1,10 @@
 package dev.hedgerow.server.rest;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
+import dev.hedgerow.api.Comparison.ConflictChoice;
+import dev.hedgerow.api.Comparison.CompareMerge;
+import dev.hedgerow.api.Comparison.CompareTarget;
+import dev.hedgerow.api.Comparison.Compare;
+import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
 import dev.hedgerow.api.Comparison;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.GraphQuery;
@@ -28,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * REST routes for the queries of a graph, {@code /v1/graphs/{graph}/queries}, and for comparisons
@@ -52,38 +55,10 @@ final class GraphQueryRoutes {
                 Route.post("/v1/graphs/{graph}/compare", this::compare));
     }
 
-    /** The body with a query of the graph. */
-    record Query(
-            String cypher,
-            Optional<Map<String, @Nullable Object>> parameters,
-            Optional<String> kind,
-            Optional<String> description) {}
 
-    /** The body of a comparison. */
-    record Compare(
-            Optional<List<String>> queries,
-            Optional<String> cypher,
-            Optional<Map<String, @Nullable Object>> parameters,
-            Optional<String> from,
-            Version to,
-            Optional<Integer> limit) {}
 
-    /** A view as text, or an object with the result of a merge or review. */
-    record Version(Optional<String> view, Optional<Merge> merge, Optional<String> review) {
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        Version {}
 
-        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-        static Version of(String view) {
-            return new Version(Optional.of(view), Optional.empty(), Optional.empty());
-        }
-    }
 
-    /** A merge that is not made. */
-    record Merge(String from, Optional<String> into, Optional<List<ConflictChoice>> resolutions) {}
-
-    /** The choice for a conflict. */
-    record ConflictChoice(String conflict, Optional<String> take, Optional<Object> value) {}
 
     private GraphQueryUseCases queries() {
         return restContext.useCases().graphQueries();
@@ -130,7 +105,7 @@ final class GraphQueryRoutes {
         Principal principal =
                 restContext.caller(
                         call.allowQueryParameters("on"), AccessLevel.WRITE, "save a query");
-        Query body = call.body(Query.class);
+        SaveGraphQuery body = call.body(SaveGraphQuery.class);
         var query =
                 new SavedQuery(
                         call.parameter("name"),
@@ -202,12 +177,12 @@ final class GraphQueryRoutes {
         });
     }
 
-    private static Target target(Principal principal, Version to) {
+    private static Target target(Principal principal, CompareTarget to) {
         if (to.review().isPresent()) {
             return new Target.OfReview(to.review().get());
         }
         if (to.merge().isPresent()) {
-            Merge merge = to.merge().get();
+            CompareMerge merge = to.merge().get();
             var resolutions = new LinkedHashMap<String, Resolution>();
             for (ConflictChoice each : merge.resolutions().orElse(List.of())) {
                 resolutions.put(each.conflict(), MergeRoutes.choice(each.take(), each.value()));

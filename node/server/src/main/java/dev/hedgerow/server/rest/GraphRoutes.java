@@ -1,5 +1,7 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.api.Graph.CreateGraph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.kernel.OperationId;
@@ -31,11 +33,7 @@ final class GraphRoutes {
                 Route.post("/v1/graphs/{graph}/rename", this::rename));
     }
 
-    /** The body of a request to create a graph. */
-    record CreateGraph(String name, String schema, Optional<String> file) {}
 
-    /** The new name of a graph. */
-    record Rename(String name) {}
 
     private Reply list(Call call) {
         Principal principal =
@@ -125,7 +123,7 @@ final class GraphRoutes {
         Principal principal =
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.WRITE, "rename a graph");
-        Rename body = call.body(Rename.class);
+        RenameGraph body = call.body(RenameGraph.class);
         return Reply.ok(
                 GraphViews.graph(
                         restContext

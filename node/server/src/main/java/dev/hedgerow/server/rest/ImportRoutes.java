@@ -1,7 +1,13 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Import.ImportEnded;
+import dev.hedgerow.server.rest.view.ImportProposal;
+import dev.hedgerow.api.Import.LoadedImport;
+import dev.hedgerow.api.Import.LoadImport;
+import dev.hedgerow.api.Import.FileChoice;
+import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.api.Import.ImportFile;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.ImportOptions;
@@ -10,8 +16,6 @@ import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.Proposal;
-import dev.hedgerow.imports.ProposedTable;
-import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -71,62 +75,12 @@ final class ImportRoutes {
                 Route.delete("/v1/imports/{import}", this::end));
     }
 
-    /** A file that the node has received. */
-    record Received(String name, long bytes) {}
 
-    /**
-     * The body of a request for a proposal.
-     *
-     * @param graph that gets the rows; a new one if absent
-     * @param files decisions by the name of the file
-     * @param repeated which of several rows with the same key counts: first or last
-     * @param missing what happens to references without a node: create or skip
-     */
-    record ProposalRequest(
-            Optional<String> graph,
-            Optional<Map<String, FileChoice>> files,
-            Optional<RepeatedKeys> repeated,
-            Optional<MissingNodes> missing) {}
 
-    /** Decisions about a file. */
-    record FileChoice(
-            Optional<String> type,
-            Optional<Boolean> node,
-            Optional<List<String>> key,
-            Optional<Map<String, ColumnChoice>> columns) {}
 
-    /**
-     * Decisions about a column.
-     *
-     * @param name of the property
-     * @param edge the type of the edges, for a column with references
-     */
-    record ColumnChoice(
-            Optional<String> name,
-            Optional<String> type,
-            Optional<String> edge,
-            Optional<Boolean> leftOut) {}
 
-    /**
-     * A proposal, with the first rows of each file.
-     *
-     * @param schema in the schema language
-     * @param unused files without rows
-     * @param queries Cypher queries for the graph, the best ones first
-     */
-    record Proposed(
-            String schema,
-            List<ProposedTable> tables,
-            List<RowProblem> problems,
-            List<String> unused,
-            List<String> queries,
-            Map<String, List<Map<String, @Nullable Object>>> samples) {}
 
-    /** The body of a request to load the last proposal. */
-    record Load(String graph, Optional<Boolean> create, Optional<String> message) {}
 
-    /** The result of a load, with the id of the review that it opened. */
-    record Loaded(WriteResult written, Optional<String> review) {}
 
     private Principal caller(Call call) {
         return restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, ACTION);
@@ -148,31 +102,31 @@ final class ImportRoutes {
         long bytes =
                 folders.open(principal.token(), id(call), restContext.validity(call))
                         .receive(name, call.stream());
-        return Reply.ok(new Received(name, bytes));
+        return Reply.ok(new ImportFile(name, bytes));
     }
 
     private Reply end(Call call) {
         folders.end(caller(call).token(), id(call));
-        return Reply.ok(Map.of("ended", id(call)));
+        return Reply.ok(new ImportEnded(id(call)));
     }
 
     private Reply propose(Call call) {
         Principal principal = caller(call);
-        ProposalRequest body = call.body(ProposalRequest.class);
+        ImportChoices body = call.body(ImportChoices.class);
         ImportFolder folder = folders.find(principal.token(), id(call));
         return answer(call, "proposal", progress -> proposed(principal, body, folder, progress));
     }
 
-    private Proposed proposed(
+    private ImportProposal proposed(
             Principal principal,
-            ProposalRequest body,
+            ImportChoices body,
             ImportFolder folder,
             InputFile.Progress progress) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         var options =
                 new ImportOptions(
-                        body.repeated().orElse(RepeatedKeys.LAST),
-                        body.missing().orElse(MissingNodes.CREATE),
+                        body.repeated().map(Enum::name).map(RepeatedKeys::valueOf).orElse(RepeatedKeys.LAST),
+                        body.missing().map(Enum::name).map(MissingNodes::valueOf).orElse(MissingNodes.CREATE),
                         false,
                         Optional.empty());
         Map<String, InputFile> inputs = new LinkedHashMap<>();
@@ -189,7 +143,7 @@ final class ImportRoutes {
                         body.graph().map(graph -> export -> export(principal, graph, export)));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
         inputs.forEach((name, file) -> samples.put(name, file.first(SAMPLE)));
-        return new Proposed(
+        return new ImportProposal(
                 Schemas.print(proposal.schema()),
                 proposal.tables(),
                 proposal.problems(),
@@ -245,7 +199,7 @@ final class ImportRoutes {
 
     private Reply load(Call call) {
         Principal principal = caller(call);
-        Load body = call.body(Load.class);
+        LoadImport body = call.body(LoadImport.class);
         ImportFolder folder = folders.find(principal.token(), id(call));
         return answer(
                 call,
@@ -268,7 +222,7 @@ final class ImportRoutes {
                                             }));
                     ImportLoad.Loaded loaded =
                             body.create().orElse(false) ? load.create() : load.update();
-                    return new Loaded(RowViews.written(loaded.written()), loaded.review());
+                    return new LoadedImport(RowViews.written(loaded.written()), loaded.review());
                 });
     }
 

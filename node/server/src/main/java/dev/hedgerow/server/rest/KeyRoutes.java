@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.AccessKey.CreateKey;
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -28,12 +29,6 @@ final class KeyRoutes {
                 Route.delete("/v1/keys/{key}", this::revoke));
     }
 
-    /** The body of a request to create a key. */
-    record CreateKey(
-            String name,
-            Optional<List<String>> tables,
-            Optional<List<String>> actions,
-            Optional<Long> validSeconds) {}
 
     private KeyUseCases keys() {
         return restContext.useCases().keys();

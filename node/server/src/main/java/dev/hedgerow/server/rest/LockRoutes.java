@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Lock;
+import dev.hedgerow.api.Release.AcquireLock;
+import dev.hedgerow.api.Release.Lock;
 import dev.hedgerow.query.LockClaim;
 import dev.hedgerow.query.LockView;
 import dev.hedgerow.query.MaterializationLocks;
@@ -36,12 +37,6 @@ final class LockRoutes {
         return call.header("X-Materialization-Lock-Token").filter(text -> !text.isBlank());
     }
 
-    /**
-     * A claim, or its renewal when the request has a token.
-     *
-     * @param holder names the activity
-     */
-    record Acquire(Optional<String> holder, Optional<Long> leaseMs) {}
 
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
@@ -64,7 +59,7 @@ final class LockRoutes {
 
     private Reply acquire(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        Acquire body = call.body(Acquire.class);
+        AcquireLock body = call.body(AcquireLock.class);
         String graph = RestContext.graph(call);
         Duration lease = body.leaseMs().map(Duration::ofMillis).orElse(MaterializationLocks.LEASE);
         ReleaseUseCases releases = restContext.useCases().releases();

@@ -1,5 +1,7 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.History.Merge;
+import dev.hedgerow.api.History.PreviewMerge;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
@@ -45,35 +47,12 @@ final class MergeRoutes {
                 Route.post("/v1/graphs/{graph}/merge/preview", this::preview));
     }
 
-    /** The body of a merge preview. {@code limit} and {@code after} select conflicts. */
-    record Preview(
-            String from,
-            Optional<String> into,
-            Optional<String> ifFrom,
-            Optional<String> ifHead,
-            Optional<Integer> limit,
-            Optional<String> after) {}
 
-    /** The body of a merge. */
-    record Merge(
-            String from,
-            Optional<String> into,
-            Optional<List<ResolvedConflict>> resolutions,
-            Optional<String> policy,
-            Optional<String> ifFrom,
-            Optional<String> ifHead,
-            Optional<String> message) {}
 
-    /** The resolution of one conflict. */
-    record ResolvedConflict(
-            String entity,
-            Optional<String> property,
-            Optional<String> take,
-            Optional<Object> value) {}
 
     private Reply preview(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        Preview body = call.body(Preview.class);
+        PreviewMerge body = call.body(PreviewMerge.class);
         String into = RestContext.branch(body.into());
         int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
         if (limit < 0 || limit > MergeConflict.LISTED_MAX) {
@@ -220,7 +199,7 @@ final class MergeRoutes {
     private Map<String, MergeRequest.Resolution> resolutions(
             Principal principal, String graph, Merge body, String into) {
         var resolutions = new LinkedHashMap<String, MergeRequest.Resolution>();
-        List<ResolvedConflict> settled = body.resolutions().orElse(List.of());
+        List<History.Resolution> settled = body.resolutions().orElse(List.of());
         if (settled.isEmpty()) {
             return resolutions;
         }
@@ -232,7 +211,7 @@ final class MergeRoutes {
         Set<String> listed =
                 preview.conflicts().stream().map(MergeConflict::id).collect(Collectors.toSet());
         boolean all = preview.inConflict() == listed.size();
-        for (ResolvedConflict each : settled) {
+        for (History.Resolution each : settled) {
             String id = each.entity() + each.property().map(name -> "." + name).orElse("");
             if (all && !listed.contains(id)) {
                 throw Call.invalid("There is no conflict of %s to resolve".formatted(id));

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Release.ChangeRelease;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -14,7 +15,6 @@ import dev.hedgerow.service.ReleaseUseCases;
 import dev.hedgerow.service.ReleaseUseCases.ReleaseAction;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Routes for releases, and for reading a graph into memory. */
 final class ReleaseRoutes {
@@ -31,12 +31,6 @@ final class ReleaseRoutes {
                 Route.post("/v1/graphs/{graph}/warm", this::warm));
     }
 
-    /**
-     * A change of a release.
-     *
-     * @param action {@code promote}, {@code rollback} or {@code follow}
-     */
-    record Change(String action, Optional<String> branch, Optional<String> commit) {}
 
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("branch"));
@@ -51,7 +45,7 @@ final class ReleaseRoutes {
 
     private Reply change(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        Change body = call.body(Change.class);
+        ChangeRelease body = call.body(ChangeRelease.class);
         ReleaseAction action =
                 Arrays.stream(ReleaseAction.values())
                         .filter(each -> ResponseFormats.word(each).equals(body.action()))

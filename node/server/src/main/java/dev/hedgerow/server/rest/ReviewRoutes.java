@@ -1,5 +1,11 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Review.MergeReview;
+import dev.hedgerow.api.Review.CloseReview;
+import dev.hedgerow.api.Review.ReturnReview;
+import dev.hedgerow.api.Review.DecideConflict;
+import dev.hedgerow.api.Review.DecideReview;
+import dev.hedgerow.api.Review.OpenReview;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.graph.MergePreview;
@@ -45,29 +51,11 @@ final class ReviewRoutes {
                 Route.post(REVIEW + "/close", this::close));
     }
 
-    /** The body of a request to open a review. */
-    record OpenReview(
-            String from, Optional<String> into, Optional<String> title, Optional<String> message) {}
 
-    /** The body with decisions about conflicts. */
-    record Decisions(List<Decision> resolutions) {}
 
-    /** A decision about a conflict; {@code take: none} withdraws it. */
-    record Decision(
-            String conflict, String digest, Optional<String> take, Optional<Object> value) {}
 
-    /** The body with a message for the author. */
-    record Return(String message) {}
 
-    /** The body with the reason for a review that ends without a merge. */
-    record Close(Optional<String> reason) {}
 
-    /** The body of a request to merge the branch of a review. */
-    record Merge(
-            Optional<String> ifFrom,
-            Optional<String> ifInto,
-            Optional<String> message,
-            Optional<String> reason) {}
 
     private ReviewUseCases reviews() {
         return restContext.useCases().reviews();
@@ -171,7 +159,7 @@ final class ReviewRoutes {
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.WRITE, "decide about conflicts");
         List<DecisionRequest> decisions =
-                call.body(Decisions.class).resolutions().stream()
+                call.body(DecideReview.class).resolutions().stream()
                         .map(each ->
                                 new DecisionRequest(each.conflict(), each.digest(), choice(each)))
                         .toList();
@@ -186,7 +174,7 @@ final class ReviewRoutes {
                                         call.key())));
     }
 
-    private static Optional<Resolution.Choice> choice(Decision decision) {
+    private static Optional<Resolution.Choice> choice(DecideConflict decision) {
         return decision.take().filter("none"::equals).isPresent()
                 ? Optional.empty()
                 : Optional.of(MergeRoutes.choice(decision.take(), decision.value()));
@@ -201,14 +189,14 @@ final class ReviewRoutes {
                                         principal,
                                         RestContext.graph(call),
                                         review(call),
-                                        call.body(Return.class).message(),
+                                        call.body(ReturnReview.class).message(),
                                         call.key())));
     }
 
     private Reply merge(Call call) {
         Principal principal =
                 restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "merge");
-        Merge body = call.body(Merge.class);
+        MergeReview body = call.body(MergeReview.class);
         var request =
                 new MergeUseCases.ReviewMerge(
                         MergeRoutes.heads(body.ifFrom(), body.ifInto()),
@@ -253,7 +241,7 @@ final class ReviewRoutes {
                                         RestContext.graph(call),
                                         review(call),
                                         call.hasBody()
-                                                ? call.body(Close.class).reason().orElse("")
+                                                ? call.body(CloseReview.class).reason().orElse("")
                                                 : "",
                                         call.key())));
     }

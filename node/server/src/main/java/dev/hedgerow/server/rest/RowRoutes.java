@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Row.Mutate;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.files.RowWriter;
@@ -55,13 +56,6 @@ final class RowRoutes {
                 Route.get("/v1/graphs/{graph}/feed", this::feed));
     }
 
-    /** The body of a mutation, which is one commit. */
-    record Mutate(
-            Optional<String> on,
-            List<Map<String, @Nullable Object>> ops,
-            Optional<String> ifHead,
-            Optional<String> message,
-            @com.fasterxml.jackson.annotation.JsonProperty("return") Optional<String> wanted) {}
 
     private Reply mutate(Call call) {
         Principal principal =

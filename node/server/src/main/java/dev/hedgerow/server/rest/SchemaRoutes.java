@@ -1,5 +1,7 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Schema.ChangeGraphs;
+import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.kernel.OperationId;
@@ -34,20 +36,7 @@ final class SchemaRoutes {
                 Route.post("/v1/schema/apply", this::applyToGraphs));
     }
 
-    /** The body of a request to change a schema. */
-    record ChangeSchema(
-            String schema,
-            Optional<String> on,
-            Optional<String> file,
-            Optional<Integer> ifVersion) {}
 
-    /** The body of a request to change the schemas of many graphs. */
-    record ChangeGraphs(
-            String graphs, String schema, Optional<String> file, Optional<String> after) {
-        String source() {
-            return file.filter(name -> !name.isEmpty()).orElse("schema");
-        }
-    }
 
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("at", "counts"));
@@ -67,10 +56,7 @@ final class SchemaRoutes {
 
     private static SchemaUseCases.SchemaRequest wanted(Call call) {
         ChangeSchema body = call.body(ChangeSchema.class);
-        if (body.schema() == null) {
-            throw Call.invalid("A plan needs a 'schema', the text of a .pg file");
-        }
-        return new SchemaUseCases.SchemaRequest(
+                return new SchemaUseCases.SchemaRequest(
                 RestContext.branch(body.on()),
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -29,13 +30,6 @@ final class TokenRoutes {
                 Route.delete("/v1/tokens/{token}", this::revoke));
     }
 
-    /** The body of a request to create a token. */
-    record CreateToken(
-            String name,
-            Optional<String> right,
-            Optional<List<String>> graphs,
-            Optional<String> branches,
-            Optional<Long> validSeconds) {}
 
     private TokenUseCases tokens() {
         return restContext.useCases().tokens();

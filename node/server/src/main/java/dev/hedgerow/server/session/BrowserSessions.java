@@ -1,5 +1,6 @@
 package dev.hedgerow.server.session;
 
+import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -100,8 +101,6 @@ public final class BrowserSessions {
                 .findFirst();
     }
 
-    /** The body of a request to sign in: one of both. */
-    record SignIn(Optional<String> code, Optional<String> token) {}
 
     private Reply begin(Call call) {
         call.allowQueryParameters().chargeTo(calls, "");

@@ -1,5 +1,7 @@
 package dev.hedgerow.server.status;
 
+import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -15,9 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -56,7 +56,7 @@ public final class StatusRoutes {
         ConsolePages.PATHS.forEach(path -> routes.add(open(path, console::page)));
         routes.add(open("/assets/{version}/{file}", console::file));
         routes.add(open("/openapi.yaml", StatusRoutes::openapi));
-        routes.add(Route.probe("/healthz", call -> Reply.ok(Map.of("status", "alive"))));
+        routes.add(Route.probe("/healthz", call -> Reply.ok(new NodeStatus.Health("alive", List.of()))));
         routes.add(Route.probe("/readyz", this::ready));
         routes.add(open("/metrics", call -> Reply.text(METRICS, meters.scrape())));
         routes.add(open("/v1/version", call -> Reply.ok(version.get())));
@@ -91,17 +91,14 @@ public final class StatusRoutes {
     }
 
     private Reply ready(Call call) {
-        List<Readiness.Check> checks = readiness.checks();
+        List<NodeStatus.Check> checks = readiness.checks();
         List<Violation> failed =
                 checks.stream()
                         .filter(check -> !check.ok())
                         .map(check -> new Violation(check.name(), check.detail()))
                         .toList();
         if (failed.isEmpty()) {
-            Map<String, Object> health = new LinkedHashMap<>();
-            health.put("status", "ready");
-            health.put("checks", checks);
-            return Reply.ok(health);
+            return Reply.ok(new NodeStatus.Health("ready", checks));
         }
         String names = String.join(", ", failed.stream().map(Violation::place).toList());
         return Problems.reply(

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live;
 
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.HttpServer;
@@ -16,9 +17,8 @@ import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
-import dev.hedgerow.server.status.Readiness;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.server.status.Version;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -148,7 +148,7 @@ final class LiveServer implements AutoCloseable {
         var version = new Version("1", "25", "s", environment.clock().instant());
         var status =
                 new StatusRoutes(
-                        () -> List.of(Readiness.Check.passed("started")),
+                        () -> List.of(NodeStatus.Check.passed("started")),
                         () -> version,
                         meters,
                         environment.random());

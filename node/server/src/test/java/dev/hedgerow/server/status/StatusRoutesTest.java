@@ -1,5 +1,7 @@
 package dev.hedgerow.server.status;
 
+import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.api.NodeStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
@@ -42,7 +44,7 @@ class StatusRoutesTest {
         var version = new Version("1", "25", "rocksdb 1", Instant.EPOCH);
         var routes =
                 new StatusRoutes(
-                        () -> List.of(new Readiness.Check("store", ok, ok ? "" : "is closed")),
+                        () -> List.of(new NodeStatus.Check("store", ok, ok ? "" : "is closed")),
                         () -> {
                             await(answering);
                             return version;

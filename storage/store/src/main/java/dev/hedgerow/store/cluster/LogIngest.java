@@ -1,6 +1,6 @@
 package dev.hedgerow.store.cluster;
 
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.disk.SortBuffer;

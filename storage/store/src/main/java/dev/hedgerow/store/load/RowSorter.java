@@ -1,6 +1,6 @@
 package dev.hedgerow.store.load;
 
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.store.ExternalSorter;

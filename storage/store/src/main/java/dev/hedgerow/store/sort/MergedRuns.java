@@ -1,6 +1,6 @@
 package dev.hedgerow.store.sort;
 
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.hedgerow.store.storage;
 
 import dev.hedgerow.disk.BulkIngest;
-import dev.hedgerow.kernel.KeyedBytes;
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.sort.RunFiles;
 import dev.hedgerow.disk.SortBuffer;

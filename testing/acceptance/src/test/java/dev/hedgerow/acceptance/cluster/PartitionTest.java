@@ -1,5 +1,6 @@
 package dev.hedgerow.acceptance.cluster;
 
+import dev.hedgerow.api.NodeStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -8,8 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Node;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Task;
@@ -196,7 +196,7 @@ final class PartitionTest {
         write(any(2).graph("majorities"), 3);
         for (PackagedNode node : cluster.nodes()) {
             assertThat(node.client(PATIENCE).node().ready().checks())
-                    .extracting(Node.Check::name)
+                    .extracting(NodeStatus.Check::name)
                     .contains("cluster");
         }
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.bench.cluster;
 
+import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
@@ -7,7 +8,6 @@ import dev.hedgerow.bench.HttpLoad;
 import dev.hedgerow.bench.Memory;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.bench.tables.PutLoad;
-import dev.hedgerow.client.AccessKeys;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCluster;
@@ -144,7 +144,7 @@ public final class ClusterBench implements Benchmark {
 
     private static PutLoad putLoad(List<PackagedNode> nodes) throws InterruptedException {
         var requested =
-                new AccessKeys.CreateRequest(
+                new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
         var key = nodes.getFirst().client(PATIENCE).keys().create(requested);
         List<URI> urls =

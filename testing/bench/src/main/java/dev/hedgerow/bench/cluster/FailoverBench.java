@@ -6,7 +6,7 @@ import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;

@@ -6,7 +6,6 @@ import dev.hedgerow.bench.DistributionFolder;
 import dev.hedgerow.bench.Memory;
 import dev.hedgerow.bench.MeasuredNode;
 import dev.hedgerow.bench.Report;
-import dev.hedgerow.client.AccessKeys;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,7 +85,7 @@ public final class TablesBench implements Benchmark {
     /** The node as a target, with an access key that has all permissions. */
     private static TableTarget target(MeasuredNode node) {
         var requested =
-                new AccessKeys.CreateRequest(
+                new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
         AccessKey key = node.client().keys().create(requested);
         return new TableTarget(

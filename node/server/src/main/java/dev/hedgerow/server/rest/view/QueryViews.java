@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueryViews {
     private QueryViews() {}
 
-    public static dev.hedgerow.api.Freshness freshness(Freshness freshness) {
-        return new dev.hedgerow.api.Freshness(
+    public static dev.hedgerow.api.Release.Freshness freshness(Freshness freshness) {
+        return new dev.hedgerow.api.Release.Freshness(
                 ResponseFormats.word(freshness.state()),
                 freshness.head().toString(),
                 ResponseFormats.time(freshness.head().instant()),
@@ -53,7 +53,7 @@ public final class QueryViews {
                 check.update(),
                 check.problems().stream()
                         .map(each ->
-                                new QueryResult.Problem(each.start(), each.end(), each.message()))
+                                new QueryResult.QueryProblem(each.start(), each.end(), each.message()))
                         .toList());
     }
 

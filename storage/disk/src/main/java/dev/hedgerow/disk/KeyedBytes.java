@@ -1,4 +1,4 @@
-package dev.hedgerow.kernel;
+package dev.hedgerow.disk;
 
 
     /**

@@ -1,0 +1,59 @@
+package dev.hedgerow.server.openapi;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import dev.hedgerow.harness.Repository;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import javax.tools.ToolProvider;
+
+/**
+ * The Javadoc of a record as Markdown. The JDK's compiler finds it in the source file.
+ *
+ * @param components the {@code param} tags by name
+ */
+record RecordComments(String summary, Map<String, String> components) {
+
+    static RecordComments of(Class<?> type) {
+        String[] parts = comment(type).split("@param\\s+", -1);
+        var components = new HashMap<String, String>();
+        for (int i = 1; i < parts.length; i++) {
+            String[] tag = parts[i].split("\\s+", 2);
+            components.put(tag[0], markdown(tag[1]));
+        }
+        return new RecordComments(markdown(parts[0]), components);
+    }
+
+    private static String markdown(String javadoc) {
+        String text =
+                javadoc.strip()
+                        .replaceAll("\\s+", " ")
+                        .replaceAll("\\{@(?:code|link) #?((?:[^{}]|\\{[^{}]*})*)}", "`$1`");
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    private static String comment(Class<?> type) {
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        try (var files = compiler.getStandardFileManager(null, null, null)) {
+            var source = files.getJavaFileObjects(Repository.source(type.getNestHost().getName()));
+            var task = (JavacTask) compiler.getTask(null, files, null, null, null, source);
+            var comments = new HashMap<String, String>();
+            new TreePathScanner<Void, Void>() {
+                @Override
+                public Void visitClass(ClassTree tree, Void unused) {
+                    String comment = Trees.instance(task).getDocComment(getCurrentPath());
+                    comments.put(tree.getSimpleName().toString(), Objects.toString(comment, ""));
+                    return super.visitClass(tree, unused);
+                }
+            }.scan(task.parse().iterator().next(), null);
+            return Objects.requireNonNull(comments.get(type.getSimpleName()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
