@@ -22,13 +22,13 @@ import {
     Table,
     Workflow,
 } from "lucide-react";
+import type { Self } from "./base/api";
 import { useConnection } from "./base/connection";
 import { client, useGraphs, useOperations } from "./base/data";
 import { ago } from "./base/format";
 import { Link } from "./base/parts";
 import { PickerButton } from "./base/picker";
 import { type Place, go } from "./base/place";
-import type { Caller } from "./base/records";
 import { type Theme, setTheme, useTheme } from "./base/theme";
 import { Logo } from "./logo";
 import { openFind } from "./overlays";
@@ -88,7 +88,7 @@ function Places({ place }: { place: Place }) {
     );
 }
 
-function GraphPicker({ place, caller }: { place: Place; caller: Caller }) {
+function GraphPicker({ place, caller }: { place: Place; caller: Self }) {
     const graphs = useGraphs();
     const graph = ("graph" in place && place.graph) || null;
     const choices = (graphs.data?.graphs ?? []).map((each) => ({
@@ -123,7 +123,7 @@ const themes: Record<Theme, { next: Theme; icon: ReactNode }> = {
     dark: { next: "system", icon: <Moon /> },
 };
 
-function Foot({ caller }: { caller: Caller }) {
+function Foot({ caller }: { caller: Self }) {
     const { lostAt } = useConnection();
     const theme = useTheme();
     return (
@@ -187,7 +187,7 @@ function Lost() {
     );
 }
 
-export function Frame({ place, caller, children }: { place: Place; caller: Caller; children: ReactNode }) {
+export function Frame({ place, caller, children }: { place: Place; caller: Self; children: ReactNode }) {
     const [open, setOpen] = useState(false);
     useEffect(() => setOpen(false), [place]);
     return (

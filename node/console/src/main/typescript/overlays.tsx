@@ -20,11 +20,11 @@ import {
     Table,
     Workflow,
 } from "lucide-react";
+import type { Schema } from "./base/api";
 import { useGraphQueries, useGraphs, useSchema } from "./base/data";
 import { Button, TypeName } from "./base/parts";
 import { type Choice, Picker } from "./base/picker";
 import { type Place, go } from "./base/place";
-import type { Schema } from "./base/records";
 import { setTheme, useTheme } from "./base/theme";
 import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";

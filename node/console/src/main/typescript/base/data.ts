@@ -1,8 +1,8 @@
 /** What the views read from the node. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import type { Branch, Commit, Graph, GraphQuery, NodeChange, Operation, Schema, Self } from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
-import type { Branch, Caller, Commit, Graph, GraphQuery, NodeChange, Operation, Schema } from "./records";
 import { NoAnswer, request } from "./request";
 import type { NodeCell } from "./values";
 
@@ -39,7 +39,7 @@ const view = (at: string | undefined): string => `at=${encodeURIComponent(at ?? 
 export const get = <T>(path: string, signal: AbortSignal): Promise<T> => request<T>("GET", path, { signal });
 
 export const useCaller = () =>
-    useQuery({ queryKey: ["caller"], queryFn: ({ signal }) => get<Caller>("/v1/tokens/self", signal) });
+    useQuery({ queryKey: ["caller"], queryFn: ({ signal }) => get<Self>("/v1/tokens/self", signal) });
 
 export const useGraphs = () =>
     useQuery({

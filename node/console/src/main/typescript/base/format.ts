@@ -1,5 +1,5 @@
+import type { Counts } from "./api";
 /** Numbers, times and counts as text. */
-import type { Counts } from "./records";
 
 const whole = new Intl.NumberFormat("en");
 

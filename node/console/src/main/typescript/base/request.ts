@@ -1,4 +1,5 @@
 /** Requests to the REST API of the node that served the page. */
+import type { Problem as ProblemDocument, Violation } from "./api";
 import { answered, lost, setSignedOut } from "./connection";
 
 /** A problem document of the node. Its message is a sentence for people. */
@@ -6,14 +7,14 @@ export class Problem extends Error {
     readonly code: string;
     readonly status: number;
     readonly context: Record<string, unknown>;
-    readonly violations: { place: string; problem: string; fix?: string }[];
+    readonly violations: Violation[];
 
-    constructor(status: number, document: Record<string, unknown>) {
-        super(String(document.detail ?? document.title ?? `The node answered with status ${status}`));
-        this.code = String(document.code ?? "");
+    constructor(status: number, document: Partial<ProblemDocument>) {
+        super(document.detail ?? document.title ?? `The node answered with status ${status}`);
+        this.code = document.code ?? "";
         this.status = status;
-        this.context = (document.context ?? {}) as Record<string, unknown>;
-        this.violations = (document.violations ?? []) as Problem["violations"];
+        this.context = document.context ?? {};
+        this.violations = document.violations ?? [];
     }
 }
 

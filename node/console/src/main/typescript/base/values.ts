@@ -1,8 +1,8 @@
+import type { Json, NodeType, Schema } from "./api";
 /**
  * Values of query results. The node names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.
  */
-import type { Json, NodeType, Schema } from "./records";
 
 export interface NodeCell {
     type: string;

@@ -1,6 +1,6 @@
 /** One value of the grid: how it is shown, typed, and settled if others have changed it. */
 import { type KeyboardEvent, useRef, useState } from "react";
-import type { Json, Property } from "../base/records";
+import type { Json, Property } from "../base/api";
 import { text } from "../base/values";
 import { choices, editable, isNumber, problem } from "./values";
 

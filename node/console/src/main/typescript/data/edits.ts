@@ -3,8 +3,8 @@
  * restart of the node nor the end of a session loses what was typed.
  */
 import { useSyncExternalStore } from "react";
+import type { Branch, Json, Schema } from "../base/api";
 import { get, graphPath } from "../base/data";
-import type { Branch, Json, Schema } from "../base/records";
 import { NoAnswer, Problem, newKey, request } from "../base/request";
 import { type Row, type RowType, columns, idOf, isEdge, keyColumns, present } from "./rows";
 import { written } from "./values";

@@ -1,8 +1,8 @@
 /** The rows of a type as a grid, in which each value can be changed. Keys do everything. */
 import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
+import type { Json, Property } from "../base/api";
 import { Link } from "../base/parts";
-import type { Json, Property } from "../base/records";
 import { keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
 import type { Edit } from "./edits";

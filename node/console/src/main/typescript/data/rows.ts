@@ -1,6 +1,6 @@
 /** The rows of a type. The node filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
-import type { EdgeType, Json, NodeType, Property, Schema } from "../base/records";
+import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
 import { type EdgeCell, type NodeCell, cell } from "../base/values";
 import { name } from "../query/names";
 import { ask } from "../query/run";

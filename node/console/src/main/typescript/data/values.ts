@@ -1,5 +1,5 @@
 /** What the user types for a property: its check, its JSON and its meaning as a filter. */
-import type { Json, Property } from "../base/records";
+import type { Json, Property } from "../base/api";
 import { cell, text } from "../base/values";
 import { name } from "../query/names";
 

@@ -1,12 +1,12 @@
 /** The rows of a type: filtered, sorted and paged by the node, changed in place, and committed together. */
 import { useEffect, useRef, useState } from "react";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
+import type { Branch, Schema } from "../base/api";
 import { client, useBranches, useCaller, useGraph, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, go, rename } from "../base/place";
-import type { Branch, Schema } from "../base/records";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";

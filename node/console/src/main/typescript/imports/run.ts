@@ -2,23 +2,9 @@
  * An import of files. The node keeps what it has received for a while; this page keeps the files, and sends them again
  * to a node that does not have them.
  */
+import type { FileChoice, ImportProposal, LoadedImport } from "../base/api";
 import { answered, lost, setSignedOut } from "../base/connection";
-import type { Counts } from "../base/records";
 import { NoAnswer, Problem, newKey, request, send } from "../base/request";
-
-export interface ColumnChoice {
-    name?: string;
-    type?: string;
-    edge?: string;
-    leftOut?: boolean;
-}
-
-export interface FileChoice {
-    type?: string;
-    node?: boolean;
-    key?: string[];
-    columns?: Record<string, ColumnChoice>;
-}
 
 /** What the user decides instead of the node. */
 export interface Choices {
@@ -26,57 +12,6 @@ export interface Choices {
     files: Record<string, FileChoice>;
     repeated: "FIRST" | "LAST";
     missing: "CREATE" | "SKIP";
-}
-
-export interface ProposedColumn {
-    name: string;
-    property: string;
-    type: string;
-    nullable: boolean;
-}
-
-export interface Reference {
-    column: string;
-    edge: string;
-    target: string;
-    rows: number;
-    matches: number;
-}
-
-export interface ProposedTable {
-    files: string[];
-    rows: number;
-    type: string;
-    /** The types at both ends of relationships; empty for nodes. */
-    ends: string[];
-    key: string[];
-    columns: ProposedColumn[];
-    references: Reference[];
-    nulls: Record<string, string[]>;
-}
-
-export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES";
-    table: string;
-    column: string;
-    type: string;
-    rows: number;
-    created: number;
-    examples: string[];
-}
-
-export interface Proposal {
-    schema: string;
-    tables: ProposedTable[];
-    problems: RowProblem[];
-    unused: string[];
-    queries: string[];
-    samples: Record<string, Record<string, unknown>[]>;
-}
-
-export interface Loaded {
-    written: { graph: string; commit: string; counts: Record<string, Counts> };
-    review?: string;
 }
 
 export interface Progress {
@@ -181,7 +116,7 @@ export class ImportRun {
         return work();
     }
 
-    propose(choices: Choices, onProgress: OnProgress, signal: AbortSignal): Promise<Proposal> {
+    propose(choices: Choices, onProgress: OnProgress, signal: AbortSignal): Promise<ImportProposal> {
         return this.withFiles(
             async () => {
                 onProgress({ text: "Reading the rows", done: 0, total: 0 });
@@ -190,7 +125,7 @@ export class ImportRun {
                     accept: "text/event-stream",
                     signal,
                 });
-                return result<Proposal>(response, ({ unit, done, total }) =>
+                return result<ImportProposal>(response, ({ unit, done, total }) =>
                     onProgress({ text: `Reading ${unit}`, done, total }),
                 );
             },
@@ -206,13 +141,13 @@ export class ImportRun {
         rows: number,
         onProgress: OnProgress,
         signal: AbortSignal,
-    ): Promise<Loaded> {
+    ): Promise<LoadedImport> {
         const names = this.files.map((file) => file.name).join(", ");
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
         const load = async () => {
             onProgress({ text: "Loading the rows", done: 0, total: rows });
             const response = await send("POST", `${this.path}/load`, { body, accept: "text/event-stream", signal });
-            return result<Loaded>(response, ({ done }) =>
+            return result<LoadedImport>(response, ({ done }) =>
                 onProgress({ text: "Loading the rows", done: Math.min(done, rows), total: rows }),
             );
         };

@@ -1,10 +1,9 @@
 /** One table of the files: what its rows and columns become, above its first rows. */
 import { useState } from "react";
 import { ArrowRight, KeyRound } from "lucide-react";
+import type { ColumnChoice, FileChoice, NodeType, ProposedTable } from "../base/api";
 import { count } from "../base/format";
 import { Segments, TypeName } from "../base/parts";
-import type { NodeType } from "../base/records";
-import type { ColumnChoice, FileChoice, ProposedTable } from "./run";
 
 const TYPES = ["String", "I64", "F64", "Decimal(18,4)", "Bool", "Date", "DateTime"];
 const NAMES = { type: /^[A-Z][A-Za-z\d_]{0,63}$/, property: /^[a-z][A-Za-z\d_]{0,63}$/ };

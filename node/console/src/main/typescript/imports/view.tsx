@@ -1,6 +1,7 @@
 /** Files on their way into a graph: the proposal of the node, the corrections of the user, and the load. */
 import { useEffect, useRef, useState } from "react";
 import { Check } from "lucide-react";
+import type { ImportProposal } from "../base/api";
 import { client, useGraphs, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Placeholder } from "../base/parts";
@@ -11,7 +12,7 @@ import { openQueries } from "../query/tabs";
 import { ask } from "../query/run";
 import { ImportButton, chosenFiles, forgetFiles } from "./files";
 import { Problems } from "./problems";
-import { type Choices, ImportRun, type Progress, type Proposal } from "./run";
+import { type Choices, ImportRun, type Progress } from "./run";
 import { TableCard } from "./table";
 
 const HUES = 10;
@@ -70,7 +71,7 @@ function useImport(files: File[], graph: string | undefined) {
         repeated: "LAST",
         missing: "CREATE",
     });
-    const [proposal, setProposal] = useState<Proposal | null>(null);
+    const [proposal, setProposal] = useState<ImportProposal | null>(null);
     const [progress, setProgress] = useState<Progress | null>(null);
     const [error, setError] = useState<Error | null>(null);
     const run = useRef<ImportRun>(null);

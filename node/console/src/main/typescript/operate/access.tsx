@@ -1,12 +1,13 @@
 /** Access tokens for the REST API and agents, and access keys for the DynamoDB API. */
 import { type ReactNode, useState } from "react";
 import { KeyRound, Trash2 } from "lucide-react";
+import type { AccessKey, Token } from "../base/api";
 import { client } from "../base/data";
 import { Button, CopyButton, Failure, Loaded, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
-import { type AccessKey, type Page as Next, type Token, useAction, usePages } from "./data";
+import { type Page as Next, useAction, usePages } from "./data";
 import { DataTable, More } from "./table";
 
 const DAY_S = 86_400;

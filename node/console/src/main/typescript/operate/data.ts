@@ -1,92 +1,10 @@
 /** What the node and its cluster do and have. */
 import { useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import type { Graph, Json, Operation } from "../base/api";
 import { after, client, get } from "../base/data";
 import { refreshMs } from "../base/live";
-import type { Graph, Json, Operation } from "../base/records";
 import { request, requestOnce } from "../base/request";
-
-export interface Instance {
-    id: string;
-    state: string;
-    address: string;
-    zone: string;
-    tier: string;
-    capacity?: { graphs: number; bytes: number; memoryBytes: number };
-    heartbeatAt?: string;
-    volumes: string[];
-}
-
-export interface Volume {
-    id: string;
-    state: string;
-    tier: string;
-    sizeBytes?: number;
-    usedBytes?: number;
-    graphs: number;
-    slots: number;
-    instance?: string;
-}
-
-export interface Member {
-    node: string;
-    address: string;
-    role: "leader" | "voter" | "learner";
-    silentMillis?: number;
-}
-
-/** A replica has no numbers if its member does not answer. */
-export interface Replica extends Omit<Member, "silentMillis"> {
-    behind?: number;
-    bytes?: number;
-}
-
-export interface Range {
-    from: string;
-    group: number;
-    content?: string;
-}
-
-export interface Group {
-    group: number;
-    term: number;
-    committed: number;
-    replicas: Replica[];
-}
-
-export interface SlowQuery {
-    graph?: string;
-    cypher: string;
-    count: number;
-    failures: number;
-    p50Ms: number;
-    p99Ms: number;
-    totalMs: number;
-    memoryBytes: number;
-    lastAt: string;
-    plan: { step: string; details: string }[];
-}
-
-export interface Token {
-    id: string;
-    token?: string;
-    name: string;
-    right: string;
-    graphs?: string[];
-    branches?: string;
-    createdAt: string;
-    expiresAt?: string;
-}
-
-export interface AccessKey {
-    id: string;
-    secret?: string;
-    name: string;
-    tables: string[];
-    actions: string[];
-    createdAt: string;
-    expiresAt?: string;
-}
 
 export interface Page {
     next?: string;

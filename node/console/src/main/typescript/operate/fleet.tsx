@@ -2,24 +2,14 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { Crown } from "lucide-react";
+import type { Group, Instance, Member, Range, Replica, Volume } from "../base/api";
 import { get } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
 import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
-import {
-    type Group,
-    type Instance,
-    type Member,
-    type Page as Next,
-    type Range,
-    type Replica,
-    type Volume,
-    bytes,
-    useAction,
-    usePages,
-} from "./data";
+import { type Page as Next, bytes, useAction, usePages } from "./data";
 import { DataTable, More } from "./table";
 
 /** A member that does not answer for so long gets a warning. */

@@ -1,11 +1,11 @@
 /** What the node does in the background: the time of each step, why an operation waits or failed, and what helps. */
 import { useState } from "react";
 import { CircleStop, RotateCcw } from "lucide-react";
+import type { Operation } from "../base/api";
 import { useOperations } from "../base/data";
 import { count, milliseconds } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Segments, Time, type Tone } from "../base/parts";
 import { go } from "../base/place";
-import type { Operation } from "../base/records";
 import { Page } from "../frame";
 import { useAction, useOperation } from "./data";
 

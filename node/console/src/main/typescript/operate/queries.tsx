@@ -1,10 +1,11 @@
 /** The queries that took most time on this node, with the plan of each. */
 import { useState } from "react";
 import { ChevronRight } from "lucide-react";
+import type { SlowQuery } from "../base/api";
 import { count, milliseconds } from "../base/format";
 import { Chip, Link, Loaded, Segments, Time } from "../base/parts";
 import { Page } from "../frame";
-import { type Page as Next, type SlowQuery, bytes, usePages } from "./data";
+import { type Page as Next, bytes, usePages } from "./data";
 import { DataTable, More } from "./table";
 
 type Order = "total" | "p99" | "count" | "memory";

@@ -1,9 +1,9 @@
 /** Tables of the DynamoDB API: their keys, indexes and items. */
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { Table } from "lucide-react";
+import type { Json } from "../base/api";
 import { plural } from "../base/format";
 import { Chip, Command, Link, Loaded } from "../base/parts";
-import type { Json } from "../base/records";
 import { Page } from "../frame";
 import { bytes, dynamo } from "./data";
 import { DataTable, More } from "./table";

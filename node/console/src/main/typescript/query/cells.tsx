@@ -1,7 +1,7 @@
 /** Values of results as people read them. Text from data is never HTML. */
 import type { ReactNode } from "react";
+import type { Json, Schema } from "../base/api";
 import { TypeName } from "../base/parts";
-import type { Json, Schema } from "../base/records";
 import { type NodeCell, caption, cell, hue, text } from "../base/values";
 
 const ITEMS_MAX = 20;

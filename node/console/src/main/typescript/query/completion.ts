@@ -1,6 +1,6 @@
 /** Completes labels, relationship types, properties, variables, functions and keywords. */
 import type { Completion, CompletionContext, CompletionResult } from "@codemirror/autocomplete";
-import type { EdgeType, NodeType, Schema } from "../base/records";
+import type { EdgeType, NodeType, Schema } from "../base/api";
 import { count } from "../base/format";
 import { KEYWORDS } from "./cypher";
 import { name } from "./names";

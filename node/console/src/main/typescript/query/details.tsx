@@ -1,10 +1,10 @@
 /** One node: its properties, its relationships and its history. */
 import { type ReactNode, useMemo } from "react";
 import { useQuery } from "@tanstack/react-query";
+import type { Change, Json, NodeChange, NodeType, Schema } from "../base/api";
 import { count } from "../base/format";
 import { useNodeHistory } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
-import type { Change, Json, NodeChange, NodeType, Schema } from "../base/records";
 import { type NodeCell, hue, keyText, text } from "../base/values";
 import { Value } from "./cells";
 import { name, nodePattern } from "./names";

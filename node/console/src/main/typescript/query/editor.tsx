@@ -20,7 +20,7 @@ import {
     lineNumbers,
     placeholder,
 } from "@codemirror/view";
-import type { QueryCheck, Schema } from "../base/records";
+import type { QueryCheck, Schema } from "../base/api";
 import { completion } from "./completion";
 import { colours, cypher } from "./cypher";
 

@@ -1,5 +1,5 @@
 /** Writes all rows of a query to a file, also those that the page does not show. */
-import type { Json, QueryHeader } from "../base/records";
+import type { Json, QueryHeader } from "../base/api";
 import { plain } from "../base/values";
 import { type QueryText, run } from "./run";
 

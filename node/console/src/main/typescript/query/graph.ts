@@ -1,5 +1,5 @@
 /** The nodes and relationships in the cells of a result. */
-import type { Json, Schema } from "../base/records";
+import type { Json, Schema } from "../base/api";
 import { type EdgeCell, type NodeCell, caption, cell, hue, keyText } from "../base/values";
 
 export interface DrawnNode {

@@ -1,5 +1,5 @@
 /** Cypher for nodes that the console has seen in results. */
-import type { Json, NodeType, Schema } from "../base/records";
+import type { Json, NodeType, Schema } from "../base/api";
 import { plain } from "../base/values";
 
 /** A label, type or property as it is written in a query. */

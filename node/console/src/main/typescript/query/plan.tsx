@@ -2,9 +2,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { Gauge } from "lucide-react";
 import { useState } from "react";
+import type { Json } from "../base/api";
 import { count, milliseconds } from "../base/format";
 import { Button, Loaded } from "../base/parts";
-import type { Json } from "../base/records";
 import { ask, type QueryText } from "./run";
 
 const MODE = /^\s*(explain|profile)\b/i;

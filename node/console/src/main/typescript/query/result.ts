@@ -1,6 +1,6 @@
 /** The result of the last query of a tab. Rows are added while they arrive. */
 import { useCallback, useEffect, useRef, useState } from "react";
-import type { Json, QueryHeader, QuerySummary } from "../base/records";
+import type { Json, QueryHeader, QuerySummary } from "../base/api";
 import { type QueryText, ROWS_MAX, run } from "./run";
 
 export interface Result {

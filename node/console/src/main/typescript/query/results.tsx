@@ -1,9 +1,9 @@
 /** The rows of a result as table, drawing and plan, and the node that the user has chosen. */
 import { Suspense, lazy, useEffect, useMemo, useRef, useState } from "react";
 import { ArrowUpRight, X } from "lucide-react";
+import type { Json, Schema } from "../base/api";
 import { Link, Placeholder, TypeName } from "../base/parts";
 import type { Result as Shown } from "../base/place";
-import type { Json, Schema } from "../base/records";
 import { type NodeCell, caption, hue, keyText } from "../base/values";
 import { type Neighbours, NodeHistory, Properties, Relationships, neighbourQuery } from "./details";
 import { type DrawnGraph, graphOf, nodeId } from "./graph";

@@ -1,5 +1,5 @@
 /** Runs queries. Rows are shown while they arrive; closing the stream stops the query. */
-import type { Json, QueryCheck, QueryHeader, QuerySummary } from "../base/records";
+import type { Json, QueryCheck, QueryHeader, QuerySummary } from "../base/api";
 import { Problem, lineGroups, request, send } from "../base/request";
 
 /** The page reads this many rows. `Export` reads all. */

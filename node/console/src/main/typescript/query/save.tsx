@@ -1,9 +1,9 @@
 /** Saves a query with the graph, for others and for reviews. */
 import { type FormEvent, useState } from "react";
 import { Bookmark } from "lucide-react";
+import type { Json } from "../base/api";
 import { client, graphPath } from "../base/data";
 import { Button, Failure } from "../base/parts";
-import type { Json } from "../base/records";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 

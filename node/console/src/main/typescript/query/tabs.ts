@@ -1,9 +1,9 @@
+import type { Json } from "../base/api";
 /**
  * Queries that the user has open, for each graph. They survive a reload and a lost session. Each window has its own;
  * a new one begins with those that were changed last.
  */
 import { useEffect, useState } from "react";
-import type { Json } from "../base/records";
 
 export interface Tab {
     id: string;

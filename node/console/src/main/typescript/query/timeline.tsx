@@ -1,9 +1,9 @@
 /** The commits of a branch on a line. The view shows the graph as it was after the chosen one. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useRef } from "react";
 import { ChevronLeft, ChevronRight, History } from "lucide-react";
+import type { Commit } from "../base/api";
 import { useCommits } from "../base/data";
 import { ago, totals } from "../base/format";
-import type { Commit } from "../base/records";
 import { singleKeysAreOn } from "../overlays";
 
 const HEIGHT = 22;

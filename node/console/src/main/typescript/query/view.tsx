@@ -1,12 +1,12 @@
 /** Queries on one graph: editor, table, drawing and plan. */
 import { Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
+import type { QueryCheck, Schema } from "../base/api";
 import { client, useSchema } from "../base/data";
 import { count, milliseconds, plural, short, totals } from "../base/format";
 import { Button, Chip, CopyButton, Failure, Segments } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, type Result as Shown, address, rename } from "../base/place";
-import type { QueryCheck, Schema } from "../base/records";
 import { captionProperty } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "./at";

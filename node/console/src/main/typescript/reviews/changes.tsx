@@ -1,10 +1,10 @@
 /** The rows that the merge changes. Values can be corrected in place, as a commit on the branch. */
 import { type ReactNode, useEffect, useState } from "react";
 import { PenLine, Waypoints } from "lucide-react";
+import type { Change, Counts, Json, NodeType, Schema } from "../base/api";
 import { count } from "../base/format";
 import { graphPath, useSchema } from "../base/data";
 import { Button, Failure, Link, TypeName } from "../base/parts";
-import type { Change, Counts, Json, NodeType, Schema } from "../base/records";
 import { newKey, request } from "../base/request";
 import { caption, hue, keyText, text } from "../base/values";
 import { isSingleKey } from "../overlays";

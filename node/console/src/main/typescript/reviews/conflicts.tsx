@@ -1,13 +1,13 @@
 /** Conflicts with the three sides of each. Keys choose: 1, 2 or 3, then Enter; N leads to the next one. */
 import { type ReactNode, useEffect, useState } from "react";
 import { CircleCheck, PenLine } from "lucide-react";
+import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "../base/api";
 import { useNode } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
-import type { Json, Schema } from "../base/records";
 import { caption, hue, text } from "../base/values";
 import { isSingleKey } from "../overlays";
-import { type Conflict, type ReviewConflict, type Side, type Take, decide } from "./data";
+import { type Take, decide } from "./data";
 import { parsed } from "./input";
 
 const SIDES: Take[] = ["base", "ours", "theirs"];
@@ -35,7 +35,7 @@ function SideButton({
     choose,
 }: {
     conflict: Conflict;
-    side: Side;
+    side: ConflictSide;
     number: number;
     name: string;
     chosen: boolean;

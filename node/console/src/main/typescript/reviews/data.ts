@@ -1,97 +1,14 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import type { Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
 import { after, get, graphPath } from "../base/data";
 import { refreshMs } from "../base/live";
-import type { Counts, Diff, Json } from "../base/records";
 import { Problem, lineGroups, request, send } from "../base/request";
 
 export type ReviewState = "open" | "returned" | "merged" | "closed";
 
-export interface Effect {
-    fromCommit: string;
-    intoCommit: string;
-    counts: Record<string, Counts>;
-    openConflicts: number;
-    violations: { place: string; problem: string; fix?: string }[];
-    failedChecks: string[];
-    schema: SchemaChange[];
-    /** Names of queries of the graph that would no longer run. */
-    brokenQueries: string[];
-}
-
-export interface SchemaChange {
-    kind: "add" | "change" | "remove";
-    change: string;
-    /** What it does to existing rows and queries. */
-    effect: string;
-}
-
-export interface Review {
-    id: string;
-    from: string;
-    into: string;
-    title: string;
-    message: string;
-    author: string;
-    createdAt: string;
-    state: ReviewState;
-    returned?: { actor: string; at: string; message: string };
-    effect?: Effect;
-    endedBy?: string;
-    endedAt?: string;
-    /** Why it was closed. */
-    reason?: string;
-    merged?: string;
-}
-
-export interface Side {
-    value: Json;
-    actor?: string;
-    at?: string;
-    message?: string;
-}
-
-export interface Conflict {
-    id: string;
-    entity: string;
-    kind: string;
-    property?: string;
-    base: Side;
-    ours: Side;
-    theirs: Side;
-    digest: string;
-}
-
 export type Take = "base" | "ours" | "theirs";
-
-export interface Decision {
-    take: Take | "value";
-    value?: Json;
-    actor: string;
-    at: string;
-}
-
-export interface ReviewConflict {
-    conflict: Conflict;
-    decision?: Decision;
-}
-
-/** How the result of one query changes. */
-export interface Comparison {
-    query: string;
-    kind: "saved" | "watched" | "check";
-    columns: string[];
-    fromRows: number;
-    toRows: number;
-    counts: Counts;
-    added: Json[][];
-    removed: Json[][];
-    changed: { from: Json[]; to: Json[] }[];
-    truncated: boolean;
-    ms: number;
-    problem?: Record<string, unknown>;
-}
 
 const CONFLICTS = 100;
 const CHANGES = 50;

@@ -1,10 +1,10 @@
 /** Draws changed rows with their neighbours. Signs, rings and dashes say what the colours say. */
 import { useQuery } from "@tanstack/react-query";
 import { X } from "lucide-react";
+import type { Change, Schema } from "../base/api";
 import { count, plural } from "../base/format";
 import { Loaded } from "../base/parts";
 import { address, go } from "../base/place";
-import type { Change, Schema } from "../base/records";
 import { hue, keyText } from "../base/values";
 import { Dialog } from "../dialog";
 import { type ChangedEdge, type ChangedNode, type Neighbourhood, type State, neighbourhood } from "./neighbourhood";

@@ -1,13 +1,13 @@
 /** What the merge does to the checks and watched queries of the graph. */
 import { useState } from "react";
 import { CircleCheck, CircleX, Eye } from "lucide-react";
+import type { Comparison, Json, Schema, SchemaChange } from "../base/api";
 import { count, milliseconds, plural } from "../base/format";
 import { Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";
-import type { Json, Schema } from "../base/records";
 import { type NodeCell, keyText, marked } from "../base/values";
 import { Value } from "../query/cells";
-import type { Comparison, Comparisons, SchemaChange } from "./data";
+import type { Comparisons } from "./data";
 
 const ROWS = 5;
 

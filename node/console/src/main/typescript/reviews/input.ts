@@ -1,5 +1,5 @@
+import type { Json, Schema } from "../base/api";
 /** Values that the user types, in the type of their property. */
-import type { Json, Schema } from "../base/records";
 
 const AS_TEXT = /^(String|Uuid|Enum|Date|DateTime|Decimal|U64|Blob)/;
 

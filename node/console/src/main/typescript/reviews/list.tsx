@@ -1,6 +1,7 @@
 /** The reviews of a graph. */
 import { useState } from "react";
 import { CircleCheck, GitBranch, GitMerge, GitPullRequestArrow, Undo2, X } from "lucide-react";
+import type { Review } from "../base/api";
 import { client, useBranches } from "../base/data";
 import { count, plural, totals } from "../base/format";
 import { Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
@@ -8,7 +9,7 @@ import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
 import { request } from "../base/request";
 import { Page } from "../frame";
-import { type Review, type ReviewState, reviewPath, useReviews } from "./data";
+import { type ReviewState, reviewPath, useReviews } from "./data";
 
 function ReviewRow({ graph, review }: { graph: string; review: Review }) {
     const { effect } = review;

@@ -1,12 +1,13 @@
 /** Whether the branch can be merged now, and the actions of the reviewer. */
 import { type ReactNode, useState } from "react";
 import { CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
+import type { Review, ReviewEffect } from "../base/api";
 import { client, useBranches, useCaller } from "../base/data";
 import { plural, short, totals } from "../base/format";
 import { Button, Failure, Link, Time } from "../base/parts";
 import { go } from "../base/place";
 import { requestOnce } from "../base/request";
-import { type Effect, type Review, reviewPath } from "./data";
+import { reviewPath } from "./data";
 
 function Gate({
     tone,
@@ -46,7 +47,7 @@ function useAction() {
     return { busy, error, isLost, run };
 }
 
-function Gates({ effect, into, isCurrent }: { effect: Effect; into: string; isCurrent: boolean }) {
+function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string; isCurrent: boolean }) {
     const { failedChecks, openConflicts, violations } = effect;
     return (
         <>
@@ -98,7 +99,7 @@ function Gates({ effect, into, isCurrent }: { effect: Effect; into: string; isCu
 }
 
 /** The number of changes, or that there is only a new schema. */
-function mergeText({ counts, schema }: Effect): string {
+function mergeText({ counts, schema }: ReviewEffect): string {
     const { inserted, updated, deleted } = totals(counts);
     const rows = inserted + updated + deleted;
     return rows === 0 && schema.length > 0 ? "Merge the schema" : `Merge ${plural(rows, "change")}`;
@@ -158,7 +159,7 @@ export function MergeCard({
 }: {
     graph: string;
     review: Review;
-    effect: Effect;
+    effect: ReviewEffect;
     mayMerge: boolean;
     /** Whether the reviewer sees the newest commits of both branches. */
     isCurrent: boolean;

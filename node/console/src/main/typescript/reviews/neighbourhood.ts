@@ -1,12 +1,11 @@
 /** The changed part of a graph: the rows that a merge changes, and the nodes that are related to them. */
+import type { Change, Comparison, Counts, Json, NodeType, Schema } from "../base/api";
 import { type Point, arrange } from "../base/forces";
 import { graphPath } from "../base/data";
-import type { Change, Counts, Json, NodeType, Schema } from "../base/records";
 import { Problem, lineGroups, send } from "../base/request";
 import { type EdgeCell, type NodeCell, caption, cell, keyText, marked } from "../base/values";
 import { nodeId } from "../query/graph";
 import { name } from "../query/names";
-import type { Comparison } from "./data";
 
 export type State = "added" | "changed" | "removed" | "same";
 

@@ -1,7 +1,7 @@
 /** Changes for a protected branch: they go to a new branch, with a request to merge it. */
+import type { Branch, Self } from "../base/api";
 import { client, graphPath } from "../base/data";
 import { go } from "../base/place";
-import type { Branch, Caller } from "../base/records";
 import { newKey, request } from "../base/request";
 import { reviewPath } from "./data";
 
@@ -23,7 +23,7 @@ export async function propose(
 ): Promise<void> {
     const path = `${graphPath(graph)}/branches`;
     // a token for some branches says how their names begin
-    const prefix = client.getQueryData<Caller>(["caller"])?.branches ?? "";
+    const prefix = client.getQueryData<Self>(["caller"])?.branches ?? "";
     const from = `${prefix}${kind}-${newKey().slice(0, 6)}`;
     await request("POST", path, { body: { name: from, from: into }, key: newKey() });
     try {

@@ -1,14 +1,14 @@
 /** One review: first the effect of the merge, then conflicts and changes. */
 import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
+import type { Commit, Review, ReviewEffect, Schema } from "../base/api";
 import { client, useBranches, useCommits, useSchema } from "../base/data";
 import { count, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
-import type { Commit, Schema } from "../base/records";
 import { Bar } from "../frame";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
-import { type Effect, type Review, useChanges, useComparisons, useConflicts, useReview } from "./data";
+import { useChanges, useComparisons, useConflicts, useReview } from "./data";
 import { EffectSections, SchemaSection } from "./effect";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
 
@@ -95,7 +95,7 @@ function OpenReview({
 }: {
     graph: string;
     review: Review;
-    effect: Effect;
+    effect: ReviewEffect;
     schema: Schema;
 }) {
     const [seen, setSeen] = useState(effect);
@@ -187,12 +187,12 @@ function OpenReview({
 }
 
 /** The commits that the reviewer has seen: the merge is refused if others were added. */
-const heads = ({ fromCommit, intoCommit }: Effect) => ({ fromCommit, intoCommit });
+const heads = ({ fromCommit, intoCommit }: ReviewEffect) => ({ fromCommit, intoCommit });
 
 const isOpen = (review: Review): boolean => review.state === "open" || review.state === "returned";
 
 /** A busy node leaves the effect out. The last one stays, and with it what the reviewer types. */
-function useLastEffect(review: Review | undefined): Effect | undefined {
+function useLastEffect(review: Review | undefined): ReviewEffect | undefined {
     const [last, setLast] = useState(review?.effect);
     if (review?.effect && review.effect !== last) {
         setLast(review.effect);

@@ -1,11 +1,11 @@
 /** The branches of a graph, with what each has that its parent lacks. */
 import { type FormEvent, useState } from "react";
 import { GitPullRequestArrow, History, Lock, LockOpen, Plus, SquareTerminal, Table2, Trash2 } from "lucide-react";
+import type { Branch } from "../base/api";
 import { client, graphPath, useBranches, useCaller } from "../base/data";
 import { count } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
 import { go } from "../base/place";
-import type { Branch } from "../base/records";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";

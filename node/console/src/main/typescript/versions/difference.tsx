@@ -1,9 +1,9 @@
 /** The rows that differ between two versions of a graph. */
 import { useState } from "react";
 import { useInfiniteQuery } from "@tanstack/react-query";
+import type { Diff } from "../base/api";
 import { after, get, graphPath, useSchema } from "../base/data";
 import { Button, Loaded } from "../base/parts";
-import type { Diff } from "../base/records";
 import { ChangeSection } from "../reviews/changes";
 
 const CHANGES = 50;

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitBranch, GitMerge, SquareTerminal, Table2 } from "lucide-react";
+import type { Commit } from "../base/api";
 import { get, graphPath, useBranches, useCommits } from "../base/data";
 import { count, short, totals } from "../base/format";
 import { Button, CopyButton, Link, Loaded, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
-import type { Commit } from "../base/records";
 import { Page } from "../frame";
 import { Difference } from "./difference";
 import { RestoreButton } from "./restore";

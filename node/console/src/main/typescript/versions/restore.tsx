@@ -2,10 +2,10 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { History } from "lucide-react";
+import type { Change, Commit, Counts } from "../base/api";
 import { client, graphPath, useBranches, useSchema } from "../base/data";
 import { plural, totals } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
-import type { Change, Commit, Counts } from "../base/records";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { ChangeSection } from "../reviews/changes";

@@ -1,8 +1,8 @@
 /** Commits with their author, message and counts. */
 import { GitMerge } from "lucide-react";
+import type { Commit } from "../base/api";
 import { count, short, totals } from "../base/format";
 import { Link, Time } from "../base/parts";
-import type { Commit } from "../base/records";
 
 export function CommitRow({ graph, commit }: { graph: string; commit: Commit }) {
     const { inserted, updated, deleted } = totals(commit.counts);

@@ -1,6 +1,6 @@
 /** Places the types of a schema, so that related types are near each other and none overlap. */
+import type { Schema } from "../base/api";
 import { arrange } from "../base/forces";
-import type { Schema } from "../base/records";
 
 export interface Box {
     name: string;

@@ -1,9 +1,9 @@
 /** One graph: what it contains, what changed last, and queries to begin with. */
 import { ArrowRight, SquareTerminal } from "lucide-react";
+import type { Schema } from "../base/api";
 import { useCommits, useGraph, useSchema } from "../base/data";
 import { count } from "../base/format";
 import { Chip, Link, Loaded, Placeholder, Time, TypeName } from "../base/parts";
-import type { Schema } from "../base/records";
 import { captionProperty, hue } from "../base/values";
 import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";

@@ -1,11 +1,11 @@
 /** All graphs. The first start leads to the first graph. */
 import { useState } from "react";
 import { FileUp, PlaneTakeoff } from "lucide-react";
+import type { Graph } from "../base/api";
 import { client } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Chip, Command, Failure, Link, Loaded, Segments, Time } from "../base/parts";
 import { go } from "../base/place";
-import type { Graph } from "../base/records";
 import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
 import { type GraphOrder, useSortedGraphs } from "../operate/data";

@@ -1,9 +1,9 @@
 /** The page of one node. */
 import { useQuery } from "@tanstack/react-query";
+import type { Schema } from "../base/api";
 import { useSchema, useNode } from "../base/data";
 import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import type { Place } from "../base/place";
-import type { Schema } from "../base/records";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
 import { Page } from "../frame";
 import { Value } from "../query/cells";

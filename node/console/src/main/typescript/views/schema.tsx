@@ -1,11 +1,11 @@
 /** The schema of a graph as diagram, as a list of types, and as text. */
 import { useMemo, useState } from "react";
 import { FileText, KeyRound, Workflow } from "lucide-react";
+import type { EdgeType, NodeType, Schema } from "../base/api";
 import { useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { CopyButton, Loaded, Segments, TypeName } from "../base/parts";
 import { type Place, go } from "../base/place";
-import type { EdgeType, NodeType, Schema } from "../base/records";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";

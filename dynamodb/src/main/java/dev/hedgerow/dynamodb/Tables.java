@@ -116,9 +116,8 @@ public final class Tables implements RequestHandler {
     /**
      * @param operations stores background work; a runner with {@link #operationTypes} executes it
      */
-    public Tables(
-            Store store, Operations operations,  Environment environment) {
-        this(store, operations,  environment, List.of());
+    public Tables(Store store, Operations operations, Environment environment) {
+        this(store, operations, environment, List.of());
     }
 
     /**
@@ -126,11 +125,8 @@ public final class Tables implements RequestHandler {
      * @param shown system tables, which other layers maintain
      */
     public Tables(
-            Store store,
-            Operations operations,
-            
-            Environment machine,
-            List<SystemTable> shown) {
+            Store store, Operations operations, Environment machine, List<SystemTable> shown) {
+
         Environment environment = machine.withTime(store::time);
         this.operations = operations;
         system = new SystemTables(shown);
@@ -228,7 +224,7 @@ public final class Tables implements RequestHandler {
 
     @Override
     public boolean canRunNonBlocking(String operation) {
-        return  ApiAction.operation(operation).filter(ApiAction::canRunNonBlocking).isPresent();
+        return ApiAction.operation(operation).filter(ApiAction::canRunNonBlocking).isPresent();
     }
 
     @Override

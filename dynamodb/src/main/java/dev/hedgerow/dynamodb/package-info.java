@@ -4,8 +4,8 @@
  * <p>{@link dev.hedgerow.dynamodb.Tables} is the entry point: it takes the name of an operation and
  * a body, and returns a status and a body. A request is parsed once. Errors are found in DynamoDB's
  * order: JSON, parameters, values, expressions, then what needs the table. All reads go through
- * {@code ReadExecutor}, which reads schemas and items from one snapshot. All writes are transactions
- * of the store. They also write the index entries of their items.
+ * {@code ReadExecutor}, which reads schemas and items from one snapshot. All writes are
+ * transactions of the store. They also write the index entries of their items.
  *
  * <p>{@code TableLifecycleJob}, an operation, completes state changes of tables: it activates new
  * tables, fills indexes and deletes data, in steps that can be repeated. Writers maintain a new

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.operations.Operations;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -31,12 +31,7 @@ final class SystemTableTest {
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final Ships ships = new Ships();
     private final Tables tables =
-            new Tables(
-                    store,
-                    new Operations(store, environment),
-                    
-                    environment,
-                    List.of(ships));
+            new Tables(store, new Operations(store, environment), environment, List.of(ships));
 
     /** A few hundred ships, some of them in a port. */
     private static final class Ships implements SystemTable {

@@ -96,7 +96,7 @@ final class TestServer implements AutoCloseable {
     TestServer(Access access, PortLimits limits) {
         store = TestStores.open(disk, environment);
         var operations = new Operations(store, environment);
-        tables = new Tables(store, operations,  environment);
+        tables = new Tables(store, operations, environment);
         runner = new OperationsRunner(operations, tables.operationTypes(), 2, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

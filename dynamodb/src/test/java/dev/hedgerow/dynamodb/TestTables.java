@@ -17,10 +17,10 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.State;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -69,8 +69,7 @@ public final class TestTables implements AutoCloseable {
     private final class Node {
         private final ProcessStore processStore = new ProcessStore(before.apply(store));
         private final Operations operations = new Operations(processStore, environment);
-        private final Tables tables =
-                new Tables(processStore, operations,  environment);
+        private final Tables tables = new Tables(processStore, operations, environment);
         private final OperationsRunner runner =
                 new OperationsRunner(operations, tables.operationTypes(), 2, Failpoints.none());
     }

@@ -1,5 +1,7 @@
 package dev.hedgerow.kernel;
 
+import dev.hedgerow.kernel.system.SystemClock;
+import dev.hedgerow.kernel.system.SystemThreads;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 

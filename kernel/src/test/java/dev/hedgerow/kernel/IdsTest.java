@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.system.SystemThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

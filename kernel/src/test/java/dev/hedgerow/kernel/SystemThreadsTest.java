@@ -2,6 +2,7 @@ package dev.hedgerow.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.kernel.system.SystemThreads;
 import java.util.HashSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

@@ -28,5 +28,4 @@ public final class AccessKeys {
     public AccessKey.Revoked revoke(String id) {
         return transport.delete("/v1/keys/" + Paths.segment(id), null, AccessKey.Revoked.class);
     }
-
 }

@@ -40,7 +40,10 @@ public final class ClusterMembers {
     /** Makes another member the leader of a group. */
     public Cluster transfer(String node, int group) {
         return transport.post(
-                "/v1/cluster/leader", new Cluster.ChangeLeader(node, Optional.of(group)), null, Cluster.class);
+                "/v1/cluster/leader",
+                new Cluster.ChangeLeader(node, Optional.of(group)),
+                null,
+                Cluster.class);
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.Instance;
-import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.Volume;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.client.http.Json;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
@@ -62,7 +62,7 @@ public final class GraphClient {
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
         var body = new History.CreateBranch(name, Optional.of(from));
-return transport.post(path("/branches"), body, null, History.Branch.class);
+        return transport.post(path("/branches"), body, null, History.Branch.class);
     }
 
     public History.Branch deleteBranch(String name) {
@@ -111,8 +111,14 @@ return transport.post(path("/branches"), body, null, History.Branch.class);
      */
     public WriteResult mutate(
             String branch, List<?> rows, Optional<String> message, @Nullable String key) {
-        var body = new Row.Mutate(Optional.of(branch), Json.objects(rows), Optional.empty(), message, Optional.empty());
-return transport.post(path("/mutate"), body, key, WriteResult.class);
+        var body =
+                new Row.Mutate(
+                        Optional.of(branch),
+                        Json.objects(rows),
+                        Optional.empty(),
+                        message,
+                        Optional.empty());
+        return transport.post(path("/mutate"), body, key, WriteResult.class);
     }
 
     /** Sends files, which are loaded as one commit or not at all. */
@@ -136,8 +142,15 @@ return transport.post(path("/mutate"), body, key, WriteResult.class);
 
     /** Previews a merge. Changes nothing. */
     public History.MergePreview previewMerge(String from, String into) {
-        var body = new History.PreviewMerge(from, Optional.of(into), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
+        var body =
+                new History.PreviewMerge(
+                        from,
+                        Optional.of(into),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
     }
 
     /** Fails with {@code merge_conflict}, which lists the conflicts that need a resolution. */
@@ -162,8 +175,10 @@ return transport.post(path("/merge/preview"), body, null, History.MergePreview.c
 
     /** Asks for the merge of a branch, for callers that may not merge it themselves. */
     public Review openReview(String from, String into, String message) {
-        var body = new Review.OpenReview(from, Optional.of(into), Optional.empty(), Optional.of(message));
-return transport.post(path("/reviews"), body, null, Review.class);
+        var body =
+                new Review.OpenReview(
+                        from, Optional.of(into), Optional.empty(), Optional.of(message));
+        return transport.post(path("/reviews"), body, null, Review.class);
     }
 
     /** The newest requests to merge a branch. */
@@ -183,7 +198,8 @@ return transport.post(path("/reviews"), body, null, Review.class);
      */
     public Review closeReview(String id, String reason) {
         String path = path("/reviews/" + Paths.segment(id) + "/close");
-        return transport.post(path, new Review.CloseReview(Optional.of(reason)), null, Review.class);
+        return transport.post(
+                path, new Review.CloseReview(Optional.of(reason)), null, Review.class);
     }
 
     /** Gives a review back to its author, with a message that says what to change. */
@@ -258,7 +274,7 @@ return transport.post(path("/reviews"), body, null, Review.class);
 
     private Release release(String action, String branch, Optional<String> commit) {
         var body = new Release.ChangeRelease(action, Optional.of(branch), commit);
-return transport.post(path("/release"), body, null, Release.class);
+        return transport.post(path("/release"), body, null, Release.class);
     }
 
     private String path(String rest) {

@@ -32,7 +32,7 @@ public final class Graphs {
      */
     public Graph create(String name, String schema, String file, @Nullable String key) {
         var body = new Graph.CreateGraph(name, schema, Optional.of(file));
-return transport.post("/v1/graphs", body, key, Graph.class);
+        return transport.post("/v1/graphs", body, key, Graph.class);
     }
 
     public Graph.Page list(Optional<Integer> limit, Optional<String> after) {
@@ -110,6 +110,6 @@ return transport.post("/v1/graphs", body, key, Graph.class);
     /** Renames the graph. Its id does not change. */
     public Graph rename(String name, String next) {
         var body = new Graph.RenameGraph(next);
-return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
+        return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
     }
 }

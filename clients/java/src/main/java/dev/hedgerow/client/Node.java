@@ -1,8 +1,8 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Backup;
 import dev.hedgerow.api.NodeStatus.Health;
 import dev.hedgerow.api.NodeStatus.Version;
-import dev.hedgerow.api.Backup;
 import dev.hedgerow.client.http.Transport;
 
 /** The version and readiness of the node at an address. */
@@ -32,7 +32,4 @@ public final class Node {
     public Backup backup(String folder) {
         return transport.post("/v1/backup", new Backup.CreateBackup(folder), null, Backup.class);
     }
-
-
-
 }

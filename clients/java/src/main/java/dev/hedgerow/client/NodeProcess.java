@@ -29,7 +29,7 @@ public class NodeProcess implements AutoCloseable {
     private static final String LISTENING = "hedgerow: listening on ";
     private static final String DYNAMODB = "hedgerow: DynamoDB at ";
     private static final String CONSOLE = "hedgerow: console at ";
-private static final Duration START_MAX = Duration.ofMinutes(4);
+    private static final Duration START_MAX = Duration.ofMinutes(4);
     private static final Duration STOP_MAX = Duration.ofSeconds(45);
     private static final int TAIL = 30;
 
@@ -43,7 +43,6 @@ private static final Duration START_MAX = Duration.ofMinutes(4);
     private @Nullable Process process;
     private String url = "";
     private int port;
-
 
     /**
      * @param launcher {@code bin/hedgerow} of an installation
@@ -125,7 +124,6 @@ private static final Duration START_MAX = Duration.ofMinutes(4);
         throw failure("did not start");
     }
 
-
     /** Starts the process and does not wait until it listens. */
     public Process begin() {
         Process started = launch(List.of("up", "--port", Integer.toString(port)), flags);
@@ -146,7 +144,7 @@ private static final Duration START_MAX = Duration.ofMinutes(4);
         builder.environment().putAll(environment);
         try {
             Files.createDirectories(log.toAbsolutePath().resolveSibling(""));
-Files.writeString(log, "");
+            Files.writeString(log, "");
             return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -155,7 +153,8 @@ Files.writeString(log, "");
 
     private HedgerowException failure(String what) {
         return HedgerowException.of(
-                Failure.UNAVAILABLE, "The node %s; %s ends with:\n%s".formatted(what, log, logTail()));
+                Failure.UNAVAILABLE,
+                "The node %s; %s ends with:\n%s".formatted(what, log, logTail()));
     }
 
     /** Kills the process with {@code kill -9} and waits until it has ended. */

@@ -33,5 +33,4 @@ public final class Tokens {
     public Token.Self self() {
         return transport.get("/v1/tokens/self", Token.Self.class);
     }
-
 }

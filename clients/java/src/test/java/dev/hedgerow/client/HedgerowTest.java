@@ -1,7 +1,5 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.api.Row;
-import dev.hedgerow.api.Query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -9,7 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -217,7 +217,8 @@ class HedgerowTest {
                  "truncated": false, "statistics": {"rows": 2}}\
                 """);
 
-        QueryResult queryResult = node.graph("g").query(Query.builder("RETURN 1").minCommit("co_1").build());
+        QueryResult queryResult =
+                node.graph("g").query(Query.builder("RETURN 1").minCommit("co_1").build());
 
         assertThat(queryResult.rows().get(1).getFirst()).isNull();
         assertThat(fakeNode.calls.getFirst().body())

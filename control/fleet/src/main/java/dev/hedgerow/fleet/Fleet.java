@@ -45,7 +45,6 @@ public final class Fleet implements AutoCloseable {
     /** After this time, the graphs of a lost instance move to others. */
     public static final Duration MOVED_AFTER = Duration.ofMinutes(5);
 
-
     private final Store store;
     private final Environment environment;
     private final List<Tier> tiers;
@@ -346,8 +345,6 @@ public final class Fleet implements AutoCloseable {
         return placementResolver.placement(
                 tx.snapshot(), placementAllocator.advance(tx, graph, to));
     }
-
-
 
     /**
      * The volume of a graph, and the address of its instance.

@@ -65,7 +65,6 @@ class AllocateTest {
                 new FleetFailpoints(at(step, once), Failpoints.none(), Failpoints.none()));
     }
 
-
     @Test
     void placedGraphIsLocatedWithItsRoute() {
         AllocateRequest request = testFleet.request(TestFleet.SMALL);

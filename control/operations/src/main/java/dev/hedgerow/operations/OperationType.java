@@ -12,7 +12,6 @@ public interface OperationType<Q> {
     /** The name under which operations of this type are stored, such as {@code warm}. */
     String kind();
 
-
     Class<Q> request();
 
     /** The targets of the operation: 1 to 64 different ones, which depend only on the request. */

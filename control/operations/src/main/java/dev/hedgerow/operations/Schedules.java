@@ -52,12 +52,10 @@ public final class Schedules {
         var start = new Schedule.ScheduleState(first, false, 0, Optional.empty());
         Schedule.ScheduleState scheduleState =
                 ScheduleRows.find(transaction, name)
-                        
                         .map(before -> continued(before, plan, first))
                         .orElse(start);
         return ScheduleRows.save(transaction, new Schedule(name, job, plan, scheduleState));
     }
-
 
     private static Schedule.ScheduleState continued(
             Schedule before, Schedule.Plan plan, Instant first) {

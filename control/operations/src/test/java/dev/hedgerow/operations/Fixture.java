@@ -13,11 +13,11 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.record.IndexKeys;
 import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.Records;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -221,7 +221,7 @@ final class Fixture implements AutoCloseable {
         try (Store.Snapshot snapshot = store.snapshot()) {
             int count = 0;
             for (var _ : snapshot.stream(KeyRange.all(Keys.SPACE))) {
-count++;
+                count++;
             }
             return count;
         }

@@ -77,5 +77,4 @@ class ListsTest {
                     fixture.kill(runner);
                 });
     }
-
 }

@@ -47,8 +47,6 @@ class SchedulesTest {
         });
     }
 
-
-
     @Test
     void runIsSkippedWhileThePreviousOneIsInFlight() {
         Fixture.play(fixture -> {

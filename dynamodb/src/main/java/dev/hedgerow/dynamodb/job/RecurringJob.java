@@ -17,7 +17,7 @@ public abstract class RecurringJob implements OperationType<RecurringJob.Request
     private final String kind;
     private final Duration every;
 
-    RecurringJob(String kind,  Duration every) {
+    RecurringJob(String kind, Duration every) {
         this.kind = kind;
         this.every = every;
     }
@@ -37,7 +37,6 @@ public abstract class RecurringJob implements OperationType<RecurringJob.Request
     public final String kind() {
         return kind;
     }
-
 
     @Override
     public final Class<Request> request() {

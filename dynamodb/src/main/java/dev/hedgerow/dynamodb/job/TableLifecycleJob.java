@@ -67,7 +67,6 @@ public final class TableLifecycleJob implements OperationType<TableLifecycleJob.
         return KIND;
     }
 
-
     @Override
     public Class<Request> request() {
         return Request.class;

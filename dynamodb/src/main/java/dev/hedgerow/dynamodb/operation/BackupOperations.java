@@ -168,8 +168,7 @@ public final class BackupOperations {
             range = all.after(BackupCatalog.key(start.table(), start.name()));
         }
         KeyRange rest = range;
-        return readExecutor.read(
-                tableResolver -> listed(tableResolver.reader(), rest, request));
+        return readExecutor.read(tableResolver -> listed(tableResolver.reader(), rest, request));
     }
 
     private static byte[] listed(Reader reader, KeyRange range, Request request) {

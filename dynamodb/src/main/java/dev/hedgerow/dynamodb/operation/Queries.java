@@ -1,6 +1,5 @@
 package dev.hedgerow.dynamodb.operation;
 
-import dev.hedgerow.store.Reader;
 import dev.hedgerow.dynamodb.access.ReadExecutor;
 import dev.hedgerow.dynamodb.access.TableResolver;
 import dev.hedgerow.dynamodb.error.ErrorMessage;
@@ -26,6 +25,7 @@ import dev.hedgerow.dynamodb.schema.KeySchema;
 import dev.hedgerow.dynamodb.schema.TableSchema;
 import dev.hedgerow.dynamodb.value.Value;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,8 @@ public final class Queries {
         PagedRead.checkSelect(p, ErrorMessage.SELECT_PROJECTED_QUERY);
         return tableResolver -> {
             TableSchema table = tableResolver.requireActive(p.table());
-            return answer(tableResolver.reader(), p, table, keys, new Parts(filter, projection, start));
+            return answer(
+                    tableResolver.reader(), p, table, keys, new Parts(filter, projection, start));
         };
     }
 
@@ -163,7 +164,8 @@ public final class Queries {
         return keys;
     }
 
-    private static byte[] answer(Reader reader, Parameters p, TableSchema table, KeyConditions conditions, Parts parts) {
+    private static byte[] answer(
+            Reader reader, Parameters p, TableSchema table, KeyConditions conditions, Parts parts) {
         Optional<IndexSchema> index = index(p, table, VectorMessage.QUERY);
         KeySchema keys = index.map(IndexSchema::keys).orElse(table.keys());
         Map<String, Value> start = parts.start();

@@ -93,10 +93,10 @@ public final class SingleItems {
             projection.ifPresent(paths -> SchemaValidation.projection(table, paths));
             Key key = ItemKeys.item(table, keyValues);
             return got(
-                                    p,
-                                    table,
-                                    projection,
-                                    tableResolver.reader().get(key).map(entry -> new StoredItem(entry.value())));
+                    p,
+                    table,
+                    projection,
+                    tableResolver.reader().get(key).map(entry -> new StoredItem(entry.value())));
         };
     }
 

@@ -126,8 +126,7 @@ public final class Streams {
             range = all.after(StreamCatalog.key(start.table(), start.name()));
         }
         KeyRange rest = range;
-        return readExecutor.read(
-                tableResolver -> listed(tableResolver.reader(), rest, limit));
+        return readExecutor.read(tableResolver -> listed(tableResolver.reader(), rest, limit));
     }
 
     private static byte[] listed(Reader reader, KeyRange range, int limit) {
@@ -170,8 +169,8 @@ public final class Streams {
                 .chars("shardFilter.shardId", request.parent, SHARD_LEAST, SHARD_MOST)
                 .check();
         Arns.Part stream = request.stream();
-        return readExecutor.read(tableResolver ->
-                described(find(tableResolver.reader(), stream), request));
+        return readExecutor.read(
+                tableResolver -> described(find(tableResolver.reader(), stream), request));
     }
 
     /** A shard has no children, so a request for the children of the only shard returns none. */
@@ -206,9 +205,9 @@ public final class Streams {
         }
         Arns.Part stream = request.stream();
         return readExecutor.read(tableResolver -> {
-Reader reader = tableResolver.reader();
-return iterator(reader, find(reader, stream), request);
-});
+            Reader reader = tableResolver.reader();
+            return iterator(reader, find(reader, stream), request);
+        });
     }
 
     private byte[] iterator(Reader reader, StreamCatalog.Row stream, Request request) {

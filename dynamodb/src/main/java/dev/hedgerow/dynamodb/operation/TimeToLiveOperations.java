@@ -148,18 +148,16 @@ public final class TimeToLiveOperations {
                             .settings()
                             .expiry();
             return JsonOutput.object(out -> {
-                                out.writeName("TimeToLiveDescription");
-                                out.writeStartObject();
-                                if (expiry.isPresent()) {
-                                    out.writeStringProperty(
-                                            "AttributeName", expiry.get().attribute());
-                                }
-                                out.writeStringProperty(
-                                        "TimeToLiveStatus",
-                                        expiry.map(found -> found.state().name())
-                                                .orElse("DISABLED"));
-                                out.writeEndObject();
-                            });
+                out.writeName("TimeToLiveDescription");
+                out.writeStartObject();
+                if (expiry.isPresent()) {
+                    out.writeStringProperty("AttributeName", expiry.get().attribute());
+                }
+                out.writeStringProperty(
+                        "TimeToLiveStatus",
+                        expiry.map(found -> found.state().name()).orElse("DISABLED"));
+                out.writeEndObject();
+            });
         });
     }
 }

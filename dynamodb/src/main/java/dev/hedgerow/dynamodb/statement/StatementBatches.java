@@ -176,17 +176,17 @@ public final class StatementBatches {
                 }
             }
             var outcomes = new ArrayList<Outcome>();
-                        for (PreparedRead each : requested) {
-                            outcomes.add(
-                                    each.outcome()
-                                            .orElseGet(() ->
-                                                    found(
-                                                            each.table(),
-                                                            each.read()
-                                                                    .orElseThrow()
-                                                                    .page(tableResolver.reader(), 1, null))));
-                        }
-                        return outcomes;
+            for (PreparedRead each : requested) {
+                outcomes.add(
+                        each.outcome()
+                                .orElseGet(() ->
+                                        found(
+                                                each.table(),
+                                                each.read()
+                                                        .orElseThrow()
+                                                        .page(tableResolver.reader(), 1, null))));
+            }
+            return outcomes;
         });
     }
 

@@ -104,7 +104,6 @@ final class StatementReads {
         return Queries.index(table, name, consistent, VectorMessage.SCAN);
     }
 
-
     /**
      * A page of results.
      *

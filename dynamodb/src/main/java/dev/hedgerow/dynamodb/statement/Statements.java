@@ -85,8 +85,9 @@ public final class Statements {
                             select,
                             request.statement.isConsistent());
             int limit = request.limit == null ? Integer.MAX_VALUE : request.limit;
-            StatementReads.Page page = requested.page(tableResolver.reader(), limit, request.nextToken);
-                        return answer(request, page.items(), Optional.of(page), page.capacity());
+            StatementReads.Page page =
+                    requested.page(tableResolver.reader(), limit, request.nextToken);
+            return answer(request, page.items(), Optional.of(page), page.capacity());
         });
     }
 

@@ -69,14 +69,13 @@ public final class VectorSearches {
             var nearest =
                     new NearestEntries(new Similarity(searched.distance(), vector), request.top());
             long bytes = read(tableResolver.reader(), range, searched, searchCondition, nearest);
-                        var results = new SearchResults(index, searched, projection);
-                        boolean counted =
-                                request.parameters().capacityReport() != CapacityReport.NONE;
-                        return results.answer(
-                                nearest.best(),
-                                counted
-                                        ? Optional.of(Math.max(Capacity.VECTOR_BYTES_MIN, bytes))
-                                        : Optional.empty());
+            var results = new SearchResults(index, searched, projection);
+            boolean counted = request.parameters().capacityReport() != CapacityReport.NONE;
+            return results.answer(
+                    nearest.best(),
+                    counted
+                            ? Optional.of(Math.max(Capacity.VECTOR_BYTES_MIN, bytes))
+                            : Optional.empty());
         });
     }
 

@@ -27,7 +27,8 @@ final class TransactionTokensTest {
     private int number;
 
     private Store open() {
-        return Stores.open(disk.attach(), environment, StoreOptions.DEFAULT.withPace(Duration.ofDays(9)));
+        return Stores.open(
+                disk.attach(), environment, StoreOptions.DEFAULT.withPace(Duration.ofDays(9)));
     }
 
     /** The steps on the disk for a transaction with a new token. */

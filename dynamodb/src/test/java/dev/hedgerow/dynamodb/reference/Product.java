@@ -31,7 +31,7 @@ final class Product implements AutoCloseable {
 
     Product() {
         var operations = new Operations(store, environment);
-        tables = new Tables(store, operations,  environment);
+        tables = new Tables(store, operations, environment);
         runner = new OperationsRunner(operations, tables.operationTypes(), 1, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);
     }

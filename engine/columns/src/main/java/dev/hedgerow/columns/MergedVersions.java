@@ -1,7 +1,7 @@
 package dev.hedgerow.columns;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 final class MergedVersions {
     private static final int MAX = 4;
 
-    
-// maintenance runs on the calling thread, which keeps simulations deterministic
-private final Cache<Key, MergedVersion> kept = Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
+    // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<Key, MergedVersion> kept =
+            Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
 
     private record Key(
             GraphId graph,
@@ -47,8 +47,8 @@ private final Cache<Key, MergedVersion> kept = Caffeine.newBuilder().maximumSize
     Optional<MergedVersion> find(
             GraphId graph, MergeRequest request, CommitTimestamp from, GraphVersion base) {
         return Optional.ofNullable(kept.getIfPresent(Key.of(graph, request)))
-                    .filter(each -> each.preview().from().equals(from))
-                    .filter(each -> each.base().equals(base));
+                .filter(each -> each.preview().from().equals(from))
+                .filter(each -> each.base().equals(base));
     }
 
     void put(GraphId graph, MergeRequest request, MergedVersion result) {

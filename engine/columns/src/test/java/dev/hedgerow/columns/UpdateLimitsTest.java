@@ -41,7 +41,8 @@ class UpdateLimitsTest {
     private static final int RUNS = 20;
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
+    private final Store store =
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     private GraphVersion version;
 
     @BeforeAll

@@ -1,7 +1,7 @@
 package dev.hedgerow.query;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.MergedVersion;
 import dev.hedgerow.cypher.Cypher;
@@ -18,9 +18,10 @@ final class PlanCache {
     private static final int TEXT_MAX = 10_000;
 
     private final Cypher cypher;
-    
-// maintenance runs on the calling thread, which keeps simulations deterministic
-private final Cache<Key, PreparedQuery> plans = Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
+
+    // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<Key, PreparedQuery> plans =
+            Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 
     private record Key(GraphId graph, int schema, int digits, String text) {}
 
@@ -43,6 +44,4 @@ private final Cache<Key, PreparedQuery> plans = Caffeine.newBuilder().maximumSiz
         }
         return plan;
     }
-
-
 }

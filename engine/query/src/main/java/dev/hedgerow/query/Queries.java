@@ -27,8 +27,6 @@ public final class Queries {
     /** The operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;
 
-
-
     private final Graphs graphs;
     private final Operations operations;
     private final GraphVersions versions;

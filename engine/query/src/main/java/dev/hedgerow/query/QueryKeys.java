@@ -10,7 +10,6 @@ import dev.hedgerow.store.Tuple;
 final class QueryKeys {
     static final Subspace SPACE = new Subspace(19, "query");
 
-
     private QueryKeys() {}
 
     static Key release(GraphId graph, String branch) {
@@ -33,5 +32,4 @@ final class QueryKeys {
     static Key lock(GraphId graph) {
         return SPACE.key("lock", graph.value());
     }
-
 }

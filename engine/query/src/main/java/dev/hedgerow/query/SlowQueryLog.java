@@ -1,12 +1,12 @@
 package dev.hedgerow.query;
 
-import java.lang.System.Logger.Level;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.query.slow.Durations;
 import dev.hedgerow.query.slow.QueryText;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -136,16 +136,18 @@ public final class SlowQueryLog {
 
     private static void log(Entry entry, long nanos) {
         String text = entry.request.cypher().strip();
-        LOG.log(Level.INFO, () ->
-                "slow query: %,d ms, %,d rows, graph %s of %s: %s"
-                        .formatted(
-                                nanos / 1_000_000,
-                                entry.rows,
-                                entry.graph.entry().name(),
-                                entry.graph.entry().tenant(),
-                                text.length() <= LOGGED_MAX
-                                        ? text
-                                        : text.substring(0, LOGGED_MAX) + "…"));
+        LOG.log(
+                Level.INFO,
+                () ->
+                        "slow query: %,d ms, %,d rows, graph %s of %s: %s"
+                                .formatted(
+                                        nanos / 1_000_000,
+                                        entry.rows,
+                                        entry.graph.entry().name(),
+                                        entry.graph.entry().tenant(),
+                                        text.length() <= LOGGED_MAX
+                                                ? text
+                                                : text.substring(0, LOGGED_MAX) + "…"));
     }
 
     private void add(Entry entry, PreparedQuery plan, long nanos) {

@@ -1,6 +1,5 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.graph.LoadRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteRequest;
@@ -68,7 +68,8 @@ final class UpdateTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         // more than 20,000 bytes of rows do not fit into one transaction
-        var graphs = new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
+        var graphs =
+                new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
         var operations = new Operations(store, environment);
         queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
         graph = graphs.create(new CreateGraph("default", "people", SCHEMA, "people.pg", "ann"));

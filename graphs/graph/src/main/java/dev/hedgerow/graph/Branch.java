@@ -35,5 +35,4 @@ public record Branch(
         /** No limit. */
         public static final Quota NONE = new Quota(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
@@ -387,7 +386,6 @@ public final class Graph {
         }
     }
 
-
     /**
      * A graph in the catalog.
      *
@@ -397,5 +395,4 @@ public final class Graph {
      */
     public record CatalogEntry(
             GraphId id, String tenant, String name, CommitTimestamp created, String actor) {}
-
 }

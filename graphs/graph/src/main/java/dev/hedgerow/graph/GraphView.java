@@ -104,7 +104,9 @@ public final class GraphView implements AutoCloseable {
      * similar size for two readers.
      */
     public List<RowRange> ranges(EntityType type) {
-        return RowBatches.ranges(branchOverlay, type).stream().map(keys -> new RowRange(type, keys)).toList();
+        return RowBatches.ranges(branchOverlay, type).stream()
+                .map(keys -> new RowRange(type, keys))
+                .toList();
     }
 
     /**

@@ -301,7 +301,6 @@ public final class Graphs {
         return new CatalogEntry(id, row.string(0), row.string(1), row.stamp(3), row.string(2));
     }
 
-
     /**
      * A request to create a graph.
      *

@@ -1,10 +1,10 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.kernel.CommitTimestamp;

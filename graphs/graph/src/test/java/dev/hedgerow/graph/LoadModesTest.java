@@ -49,7 +49,9 @@ class LoadModesTest {
 
     private TestGraph graph(boolean large) {
         LoadRequest.Limits limits =
-                large ? new LoadRequest.Limits(folder, -1, 2_000) : new LoadRequest.Limits(folder, 15 << 20, 2_000);
+                large
+                        ? new LoadRequest.Limits(folder, -1, 2_000)
+                        : new LoadRequest.Limits(folder, 15 << 20, 2_000);
         return new TestGraph(StoreKind.MEMORY, folder.resolve("store"), SCHEMA, limits);
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.storage.Layer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,11 +7,11 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -45,7 +44,10 @@ class RestoreTest {
     /** Limits with which every restore is a bulk load. */
     private TestGraph large(StoreKind kind) {
         return new TestGraph(
-                kind, folder.resolve("large"), TestGraph.PEOPLE, new LoadRequest.Limits(folder, -1, 2_000));
+                kind,
+                folder.resolve("large"),
+                TestGraph.PEOPLE,
+                new LoadRequest.Limits(folder, -1, 2_000));
     }
 
     private static RestoreRequest to(String branch, CommitTimestamp commit) {

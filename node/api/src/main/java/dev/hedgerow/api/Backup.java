@@ -9,11 +9,10 @@ import java.time.Instant;
  */
 public record Backup(String folder, String commit, Instant at, long bytes) {
 
-/**
- * A request to create a backup.
- *
- * @param folder an absolute path that does not exist yet
- */
-public record CreateBackup(String folder) {}
-
+    /**
+     * A request to create a backup.
+     *
+     * @param folder an absolute path that does not exist yet
+     */
+    public record CreateBackup(String folder) {}
 }

@@ -1,9 +1,9 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
-import dev.hedgerow.api.schema.Constraint;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.kernel.Violation;
 import java.time.Instant;
 import java.util.List;
@@ -15,209 +15,310 @@ import org.jspecify.annotations.Nullable;
 public final class History {
     private History() {}
 
-/**
- * A branch and its head. Every branch except the first has its parent and the commit at which it starts.
- *
- * @param commit the head of the branch
- * @param parent the parent branch
- * @param forkedAt the commit of the parent at which the branch starts
- * @param isProtected whether only merges of reviews change it
- * @param ahead the number of commits that the parent does not contain, at most 1,000
- * @param behind the number of commits of the parent that the branch does not contain, at most 1,000
- * @param last its newest commit
- * @param may what the caller may do
- */
-public record Branch(String graph, String name, String commit, Optional<String> parent, Optional<Instant> createdAt, Optional<String> forkedAt, @JsonProperty("protected") boolean isProtected, int ahead, int behind, Optional<Commit> last, @Constraint(oneOf = {"write", "merge"}) List<String> may) {}
+    /**
+     * A branch and its head. Every branch except the first has its parent and the commit at which
+     * it starts.
+     *
+     * @param commit the head of the branch
+     * @param parent the parent branch
+     * @param forkedAt the commit of the parent at which the branch starts
+     * @param isProtected whether only merges of reviews change it
+     * @param ahead the number of commits that the parent does not contain, at most 1,000
+     * @param behind the number of commits of the parent that the branch does not contain, at most
+     *     1,000
+     * @param last its newest commit
+     * @param may what the caller may do
+     */
+    public record Branch(
+            String graph,
+            String name,
+            String commit,
+            Optional<String> parent,
+            Optional<Instant> createdAt,
+            Optional<String> forkedAt,
+            @JsonProperty("protected") boolean isProtected,
+            int ahead,
+            int behind,
+            Optional<Commit> last,
+            @Constraint(oneOf = {"write", "merge"}) List<String> may) {}
 
-/**
- * A page of branches. {@code next} is the position of the next page, empty on the last one.
- */
-@SchemaName("BranchPage")
-public record Branches(String graph, List<Branch> branches, Optional<String> next) {}
+    /** A page of branches. {@code next} is the position of the next page, empty on the last one. */
+    @SchemaName("BranchPage")
+    public record Branches(String graph, List<Branch> branches, Optional<String> next) {}
 
-/**
- * One commit of a branch.
- *
- * @param mergedFrom the head of the merged branch
- * @param counts the numbers of inserted, changed and deleted rows by type
- */
-public record Commit(String commit, String branch, Optional<String> mergedFrom, Instant at, String actor, String message, Map<String, Counts> counts) {}
+    /**
+     * One commit of a branch.
+     *
+     * @param mergedFrom the head of the merged branch
+     * @param counts the numbers of inserted, changed and deleted rows by type
+     */
+    public record Commit(
+            String commit,
+            String branch,
+            Optional<String> mergedFrom,
+            Instant at,
+            String actor,
+            String message,
+            Map<String, Counts> counts) {}
 
-/**
- * A page of commits of a branch, newest first. {@code next} is the position of the next page, with older commits.
- */
-@SchemaName("CommitPage")
-public record Log(String graph, String branch, List<Commit> commits, Optional<String> next) {}
+    /**
+     * A page of commits of a branch, newest first. {@code next} is the position of the next page,
+     * with older commits.
+     */
+    @SchemaName("CommitPage")
+    public record Log(String graph, String branch, List<Commit> commits, Optional<String> next) {}
 
-/**
- * A changed row: {@code data} has the new values and {@code before} the old ones. The feed has no {@code before}.
- */
-public record Change(@Constraint(oneOf = {"insert", "update", "delete"}) String op, @JsonInclude(JsonInclude.Include.NON_EMPTY) String type, @JsonInclude(JsonInclude.Include.NON_EMPTY) String edge, @Nullable Object key, @Nullable Object from, @Nullable Object to, Optional<Map<String, @Nullable Object>> before, Optional<Map<String, @Nullable Object>> data) {}
+    /**
+     * A changed row: {@code data} has the new values and {@code before} the old ones. The feed has
+     * no {@code before}.
+     */
+    public record Change(
+            @Constraint(oneOf = {"insert", "update", "delete"}) String op,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String type,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String edge,
+            @Nullable Object key,
+            @Nullable Object from,
+            @Nullable Object to,
+            Optional<Map<String, @Nullable Object>> before,
+            Optional<Map<String, @Nullable Object>> data) {}
 
-/**
- * The difference between two views.
- *
- * @param counts the numbers of inserted, changed and deleted rows by type
- * @param counted whether {@code counts} is complete. It is not if more than 250,000 rows differ.
- * @param changes nodes before edges, ordered by type and key
- * @param truncated whether there are more changes after this page
- * @param next the {@code after} of the next page; absent on the last one
- */
-public record Diff(String graph, String from, String to, Map<String, Counts> counts, boolean counted, List<Change> changes, boolean truncated, Optional<String> next) {}
+    /**
+     * The difference between two views.
+     *
+     * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param counted whether {@code counts} is complete. It is not if more than 250,000 rows
+     *     differ.
+     * @param changes nodes before edges, ordered by type and key
+     * @param truncated whether there are more changes after this page
+     * @param next the {@code after} of the next page; absent on the last one
+     */
+    public record Diff(
+            String graph,
+            String from,
+            String to,
+            Map<String, Counts> counts,
+            boolean counted,
+            List<Change> changes,
+            boolean truncated,
+            Optional<String> next) {}
 
-/**
- * The preview of a merge. With violations, the merge would be refused.
- *
- * @param counts the numbers of inserted, changed and deleted rows by type
- * @param schema what changes in the schema
- * @param conflicts ordered by id
- * @param inConflict the number of all conflicts
- * @param violations the constraints that the merged rows violate. The merge is refused.
- * @param truncated whether there are more changes or conflicts than the response lists
- * @param next the {@code after} of the next page of conflicts; absent on the last one
- */
-public record MergePreview(String graph, String from, String into, String fromCommit, String intoCommit, Map<String, Counts> counts, List<Change> changes, List<String> schema, List<Conflict> conflicts, long inConflict, List<Violation> violations, boolean truncated, Optional<String> next) {}
+    /**
+     * The preview of a merge. With violations, the merge would be refused.
+     *
+     * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param schema what changes in the schema
+     * @param conflicts ordered by id
+     * @param inConflict the number of all conflicts
+     * @param violations the constraints that the merged rows violate. The merge is refused.
+     * @param truncated whether there are more changes or conflicts than the response lists
+     * @param next the {@code after} of the next page of conflicts; absent on the last one
+     */
+    public record MergePreview(
+            String graph,
+            String from,
+            String into,
+            String fromCommit,
+            String intoCommit,
+            Map<String, Counts> counts,
+            List<Change> changes,
+            List<String> schema,
+            List<Conflict> conflicts,
+            long inConflict,
+            List<Violation> violations,
+            boolean truncated,
+            Optional<String> next) {}
 
-/**
- * A conflict: both branches changed the same row or property in different ways.
- *
- * @param id the id of the conflict: the row, and the property after a dot
- * @param entity the row. Repeat it in a resolution.
- * @param kind the kind of conflict
- * @param base the state before both changes
- * @param ours the branch that gets the merge
- * @param theirs the merged branch
- * @param digest of the three values. A decision of a review applies while it stays the same.
- */
-public record Conflict(String id, @Constraint(examples = "Airport ABE") String entity, @Constraint(examples = {"property", "deleted-and-changed"}) String kind, @JsonInclude(JsonInclude.Include.NON_EMPTY) String property, Side base, Side ours, Side theirs, String digest, String problem) {}
+    /**
+     * A conflict: both branches changed the same row or property in different ways.
+     *
+     * @param id the id of the conflict: the row, and the property after a dot
+     * @param entity the row. Repeat it in a resolution.
+     * @param kind the kind of conflict
+     * @param base the state before both changes
+     * @param ours the branch that gets the merge
+     * @param theirs the merged branch
+     * @param digest of the three values. A decision of a review applies while it stays the same.
+     */
+    public record Conflict(
+            String id,
+            @Constraint(examples = "Airport ABE") String entity,
+            @Constraint(examples = {"property", "deleted-and-changed"}) String kind,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String property,
+            Side base,
+            Side ours,
+            Side theirs,
+            String digest,
+            String problem) {}
 
-/**
- * One side of a conflict: the state before both changes, the branch that gets the merge ({@code ours}), or the merged branch ({@code theirs}). It has the commit that set the value, if that is known, also if a merge brought it to the branch.
- *
- * @param value the value, or all properties of a row; null if there is none
- */
-@SchemaName("ConflictSide")
-public record Side(@JsonInclude @Nullable Object value, Optional<String> commit, Optional<String> actor, Optional<Instant> at, Optional<String> message) {}
+    /**
+     * One side of a conflict: the state before both changes, the branch that gets the merge ({@code
+     * ours}), or the merged branch ({@code theirs}). It has the commit that set the value, if that
+     * is known, also if a merge brought it to the branch.
+     *
+     * @param value the value, or all properties of a row; null if there is none
+     */
+    @SchemaName("ConflictSide")
+    public record Side(
+            @JsonInclude @Nullable Object value,
+            Optional<String> commit,
+            Optional<String> actor,
+            Optional<Instant> at,
+            Optional<String> message) {}
 
+    /**
+     * A page of commits after a given one with their changed rows, oldest first. {@code next} is
+     * the position of the next page.
+     *
+     * @param next the {@code after} of the next request
+     */
+    public record Feed(String graph, String branch, List<Delta> commits, String next) {}
 
+    /**
+     * A page of commits that changed one node, newest first, each with this change.
+     *
+     * @param complete whether the node keeps all of its changes; older ones can be gone
+     * @param next the position of the next page, empty on the last one
+     */
+    public record NodeHistory(
+            String graph,
+            String branch,
+            List<NodeChange> commits,
+            boolean complete,
+            Optional<String> next) {}
 
+    /**
+     * A commit that changed a node.
+     *
+     * @param branch the branch of the commit
+     * @param changes the change of the node
+     * @param merged for a merge, the changes on other branches that it contains, newest first
+     */
+    public record NodeChange(
+            String commit,
+            String branch,
+            Instant at,
+            String actor,
+            String message,
+            List<Change> changes,
+            List<NodeChange> merged) {}
 
-/**
- * A page of commits after a given one with their changed rows, oldest first. {@code next} is the position of the next page.
- *
- * @param next the {@code after} of the next request
- */
-public record Feed(String graph, String branch, List<Delta> commits, String next) {}
+    /** One commit of a feed, with its changed rows. */
+    public record Delta(
+            String commit, Instant at, String actor, String message, List<Change> changes) {}
 
-/**
- * A page of commits that changed one node, newest first, each with this change.
- *
- * @param complete whether the node keeps all of its changes; older ones can be gone
- * @param next the position of the next page, empty on the last one
- */
-public record NodeHistory(String graph, String branch, List<NodeChange> commits, boolean complete, Optional<String> next) {}
+    /**
+     * An event about a branch or a review. It only names what has changed; clients read it again.
+     *
+     * @param commit the head of the branch; absent if the branch was deleted
+     */
+    public record GraphChange(
+            String graph,
+            Optional<String> branch,
+            Optional<String> review,
+            Optional<String> commit) {
+        public static GraphChange ofBranch(String graph, String branch, Optional<String> commit) {
+            return new GraphChange(graph, Optional.of(branch), Optional.empty(), commit);
+        }
 
-/**
- * A commit that changed a node.
- *
- * @param branch the branch of the commit
- * @param changes the change of the node
- * @param merged for a merge, the changes on other branches that it contains, newest first
- */
-public record NodeChange(String commit, String branch, Instant at, String actor, String message, List<Change> changes, List<NodeChange> merged) {}
+        /** Some branch was created or deleted. */
+        public static GraphChange ofGraph(String graph) {
+            return new GraphChange(graph, Optional.empty(), Optional.empty(), Optional.empty());
+        }
 
-/**
- * One commit of a feed, with its changed rows.
- */
-public record Delta(String commit, Instant at, String actor, String message, List<Change> changes) {}
-
-/**
- * An event about a branch or a review. It only names what has changed; clients read it again.
- *
- * @param commit the head of the branch; absent if the branch was deleted
- */
-public record GraphChange(
-        String graph, Optional<String> branch, Optional<String> review, Optional<String> commit) {
-    public static GraphChange ofBranch(String graph, String branch, Optional<String> commit) {
-        return new GraphChange(graph, Optional.of(branch), Optional.empty(), commit);
+        public static GraphChange ofReview(String graph, String review) {
+            return new GraphChange(graph, Optional.empty(), Optional.of(review), Optional.empty());
+        }
     }
 
-    /** Some branch was created or deleted. */
-    public static GraphChange ofGraph(String graph) {
-        return new GraphChange(graph, Optional.empty(), Optional.empty(), Optional.empty());
+    /**
+     * A request to create a branch.
+     *
+     * @param from a view. Default: {@code main}.
+     */
+    public record CreateBranch(
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
+            Optional<String> from) {}
+
+    /** A request to change a branch. */
+    public record ChangeBranch(@JsonProperty("protected") boolean isProtected) {}
+
+    /**
+     * A request to restore a branch.
+     *
+     * @param at a commit in the history of the branch, or a time
+     * @param on the branch to restore. Default: {@code main}.
+     * @param ifHead the restore is refused if the branch has another head
+     * @param preview whether to write nothing and list the first 1,000 changes
+     */
+    public record Restore(
+            @Constraint(examples = "2026-01-31T12:00:00Z") String at,
+            Optional<String> on,
+            Optional<String> ifHead,
+            @Constraint(max = 4096) Optional<String> message,
+            Optional<Boolean> preview) {}
+
+    /**
+     * A request to preview a merge. {@code limit} and {@code after} select conflicts.
+     *
+     * @param into default: {@code main}
+     * @param ifFrom the preview is refused if {@code from} has another head
+     * @param ifHead the preview is refused if {@code into} has another head
+     * @param limit the maximum number of listed conflicts
+     * @param after the {@code next} of the page of conflicts before
+     */
+    public record PreviewMerge(
+            String from,
+            Optional<String> into,
+            Optional<String> ifFrom,
+            Optional<String> ifHead,
+            @Constraint(min = 0, max = 1000, byDefault = "1000") Optional<Integer> limit,
+            Optional<String> after) {}
+
+    /**
+     * A request to merge a branch into another one.
+     *
+     * @param into default: {@code main}
+     * @param policy the default for conflicts without a resolution. {@code manual} refuses the
+     *     merge.
+     * @param ifFrom the merge is refused if {@code from} has another head, so that it has no commit
+     *     that you did not see
+     * @param ifHead the merge is refused if {@code into} has another head
+     */
+    public record Merge(
+            String from,
+            Optional<String> into,
+            Optional<List<Resolution>> resolutions,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            Optional<String> ifFrom,
+            Optional<String> ifHead,
+            @Constraint(max = 4096) Optional<String> message) {
+
+        /** A merge without preconditions. */
+        public Merge(
+                String from,
+                String into,
+                List<Resolution> resolutions,
+                Optional<String> policy,
+                Optional<String> message) {
+            this(
+                    from,
+                    Optional.of(into),
+                    Optional.of(resolutions),
+                    policy,
+                    Optional.empty(),
+                    Optional.empty(),
+                    message);
+        }
     }
 
-    public static GraphChange ofReview(String graph, String review) {
-        return new GraphChange(graph, Optional.empty(), Optional.of(review), Optional.empty());
-    }
-}
-
-
-
-/**
- * A request to create a branch.
- *
- * @param from a view. Default: {@code main}.
- */
-public record CreateBranch(@Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name, Optional<String> from) {}
-
-
-
-/**
- * A request to change a branch.
- */
-public record ChangeBranch(@JsonProperty("protected") boolean isProtected) {}
-
-
-
-/**
- * A request to restore a branch.
- *
- * @param at a commit in the history of the branch, or a time
- * @param on the branch to restore. Default: {@code main}.
- * @param ifHead the restore is refused if the branch has another head
- * @param preview whether to write nothing and list the first 1,000 changes
- */
-public record Restore(@Constraint(examples = "2026-01-31T12:00:00Z") String at, Optional<String> on, Optional<String> ifHead, @Constraint(max = 4096) Optional<String> message, Optional<Boolean> preview) {}
-
-
-
-/**
- * A request to preview a merge. {@code limit} and {@code after} select conflicts.
- *
- * @param into default: {@code main}
- * @param ifFrom the preview is refused if {@code from} has another head
- * @param ifHead the preview is refused if {@code into} has another head
- * @param limit the maximum number of listed conflicts
- * @param after the {@code next} of the page of conflicts before
- */
-public record PreviewMerge(String from, Optional<String> into, Optional<String> ifFrom, Optional<String> ifHead, @Constraint(min = 0, max = 1000, byDefault = "1000") Optional<Integer> limit, Optional<String> after) {}
-
-
-
-/**
- * A request to merge a branch into another one.
- *
- * @param into default: {@code main}
- * @param policy the default for conflicts without a resolution. {@code manual} refuses the merge.
- * @param ifFrom the merge is refused if {@code from} has another head, so that it has no commit that you did not see
- * @param ifHead the merge is refused if {@code into} has another head
- */
-public record Merge(String from, Optional<String> into, Optional<List<Resolution>> resolutions, @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy, Optional<String> ifFrom, Optional<String> ifHead, @Constraint(max = 4096) Optional<String> message) {
-
-/** A merge without preconditions. */
-public Merge(String from, String into, List<Resolution> resolutions, Optional<String> policy, Optional<String> message) {
-this(from, Optional.of(into), Optional.of(resolutions), policy, Optional.empty(), Optional.empty(), message);
-}
-}
-
-
-
-/**
- * The resolution of one conflict.
- *
- * @param value a value, instead of {@code take}
- */
-public record Resolution(String entity, Optional<String> property, @Constraint(oneOf = {"ours", "theirs", "base"}) Optional<String> take, Optional<Object> value) {}
-
+    /**
+     * The resolution of one conflict.
+     *
+     * @param value a value, instead of {@code take}
+     */
+    public record Resolution(
+            String entity,
+            Optional<String> property,
+            @Constraint(oneOf = {"ours", "theirs", "base"}) Optional<String> take,
+            Optional<Object> value) {}
 }

@@ -1,79 +1,87 @@
 package dev.hedgerow.api;
 
 import dev.hedgerow.api.schema.Constraint;
-import java.util.Optional;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** Records for imports of files: the caller sends files, asks for proposals, and loads the last. */
 public final class Import {
-private Import() {}
+    private Import() {}
 
-/** Which of several rows with the same key counts. */
-public enum Repeated { FIRST, LAST }
+    /** Which of several rows with the same key counts. */
+    public enum Repeated {
+        FIRST,
+        LAST
+    }
 
-/** What happens to a reference without a node. */
-public enum Missing { CREATE, SKIP }
+    /** What happens to a reference without a node. */
+    public enum Missing {
+        CREATE,
+        SKIP
+    }
 
-/** An import whose files were deleted.
- *
- * @param ended its id
- */
-public record ImportEnded(String ended) {}
+    /**
+     * An import whose files were deleted.
+     *
+     * @param ended its id
+     */
+    public record ImportEnded(String ended) {}
 
+    /** A file that the node has received. */
+    public record ImportFile(String name, long bytes) {}
 
-/**
- * A file that the node has received.
- */
-public record ImportFile(String name, long bytes) {}
+    /**
+     * A request for a proposal.
+     *
+     * @param graph a graph that gets the rows
+     * @param files decisions by the name of the file
+     * @param repeated which of several rows with the same key counts
+     * @param missing what happens to a reference without a node: it is created with its key, or the
+     *     relationship is left out
+     */
+    public record ImportChoices(
+            Optional<String> graph,
+            Optional<Map<String, FileChoice>> files,
+            @Constraint(byDefault = "LAST") Optional<Repeated> repeated,
+            @Constraint(byDefault = "CREATE") Optional<Missing> missing) {}
 
+    /**
+     * Decisions about a file.
+     *
+     * @param type the type of the rows
+     * @param node whether the rows are nodes, also if each only connects two others
+     * @param key the columns that identify a row
+     */
+    public record FileChoice(
+            Optional<String> type,
+            Optional<Boolean> node,
+            Optional<List<String>> key,
+            Optional<Map<String, ColumnChoice>> columns) {}
 
+    /**
+     * Decisions about a column.
+     *
+     * @param name the property
+     * @param type its type in the schema language
+     * @param edge for a column with references, the type of the relationships
+     */
+    public record ColumnChoice(
+            Optional<String> name,
+            Optional<String> type,
+            Optional<String> edge,
+            Optional<Boolean> leftOut) {}
 
-/**
- * A request for a proposal.
- *
- * @param graph a graph that gets the rows
- * @param files decisions by the name of the file
- * @param repeated which of several rows with the same key counts
- * @param missing what happens to a reference without a node: it is created with its key, or the relationship is left out
- */
-public record ImportChoices(Optional<String> graph, Optional<Map<String, FileChoice>> files, @Constraint(byDefault = "LAST") Optional<Repeated> repeated, @Constraint(byDefault = "CREATE") Optional<Missing> missing) {}
+    /** A request to load the last proposal. */
+    public record LoadImport(
+            String graph,
+            @Constraint(byDefault = "false") Optional<Boolean> create,
+            @Constraint(max = 4096) Optional<String> message) {}
 
-
-
-/**
- * Decisions about a file.
- *
- * @param type the type of the rows
- * @param node whether the rows are nodes, also if each only connects two others
- * @param key the columns that identify a row
- */
-public record FileChoice(Optional<String> type, Optional<Boolean> node, Optional<List<String>> key, Optional<Map<String, ColumnChoice>> columns) {}
-
-
-
-/**
- * Decisions about a column.
- *
- * @param name the property
- * @param type its type in the schema language
- * @param edge for a column with references, the type of the relationships
- */
-public record ColumnChoice(Optional<String> name, Optional<String> type, Optional<String> edge, Optional<Boolean> leftOut) {}
-
-
-
-/**
- * A request to load the last proposal.
- */
-public record LoadImport(String graph, @Constraint(byDefault = "false") Optional<Boolean> create, @Constraint(max = 4096) Optional<String> message) {}
-
-
-
-/**
- * The result of a load, with the id of the review that it opened.
- *
- * @param review the id of the review; absent for a new graph, and if no row differs
- */
-public record LoadedImport(WriteResult written, Optional<String> review) {}
-
+    /**
+     * The result of a load, with the id of the review that it opened.
+     *
+     * @param review the id of the review; absent for a new graph, and if no row differs
+     */
+    public record LoadedImport(WriteResult written, Optional<String> review) {}
 }

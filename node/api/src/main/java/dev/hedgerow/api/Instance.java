@@ -1,23 +1,29 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A running node.
- */
-public record Instance(String id, @Constraint(oneOf = {"joining", "ready", "cordoned", "draining", "retired", "lost"}) String state, String address, String zone, String tier, Optional<Capacity> capacity, Optional<Instant> heartbeatAt, long epoch, List<String> volumes) {
-/**
- * The maximum number of graphs, and the disk and memory of an instance.
- */
-public record Capacity(long graphs, long bytes, long memoryBytes) {}
+/** A running node. */
+public record Instance(
+        String id,
+        @Constraint(oneOf = {"joining", "ready", "cordoned", "draining", "retired", "lost"})
+                String state,
+        String address,
+        String zone,
+        String tier,
+        Optional<Capacity> capacity,
+        Optional<Instant> heartbeatAt,
+        long epoch,
+        List<String> volumes) {
+    /** The maximum number of graphs, and the disk and memory of an instance. */
+    public record Capacity(long graphs, long bytes, long memoryBytes) {}
 
-/**
- * A page of instances. {@code next} is the position of the next page, empty on the last one.
- */
-@SchemaName("InstancePage")
-public record Page(List<Instance> instances, Optional<String> next) {}
+    /**
+     * A page of instances. {@code next} is the position of the next page, empty on the last one.
+     */
+    @SchemaName("InstancePage")
+    public record Page(List<Instance> instances, Optional<String> next) {}
 }

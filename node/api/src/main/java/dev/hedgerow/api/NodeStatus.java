@@ -1,33 +1,34 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
-import dev.hedgerow.api.schema.Constraint;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
+
 /** Records for the version and the health of a node. */
 public final class NodeStatus {
     private NodeStatus() {}
 
-/**
- * The versions of the node and its parts.
- *
- * @param storage the storage engine
- */
-public record Version(String version, String java, String storage, Instant startedAt) {}
+    /**
+     * The versions of the node and its parts.
+     *
+     * @param storage the storage engine
+     */
+    public record Version(String version, String java, String storage, Instant startedAt) {}
 
-/**
- * Whether the node is alive or accepts requests, and the checks that decide it.
- */
-public record Health(@Constraint(oneOf = {"alive", "ready"}) String status, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Check> checks) {}
+    /** Whether the node is alive or accepts requests, and the checks that decide it. */
+    public record Health(
+            @Constraint(oneOf = {"alive", "ready"}) String status,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Check> checks) {}
 
-/**
- * The result of one check.
- *
- * @param detail the problem; empty when there is none
- */
-@SchemaName("HealthCheck")
-public record Check(String name, boolean ok, String detail) {
+    /**
+     * The result of one check.
+     *
+     * @param detail the problem; empty when there is none
+     */
+    @SchemaName("HealthCheck")
+    public record Check(String name, boolean ok, String detail) {
         public static Check passed(String name) {
             return new Check(name, true, "");
         }

@@ -1,18 +1,27 @@
 package dev.hedgerow.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Violation;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+
 /**
  * An error, as a problem document (RFC 9457).
  *
  * @param detail one sentence with the place and the fix
  * @param context the variables of the error
  */
-public record Problem(@Constraint(examples = "urn:hedgerow:problem:graph_not_found") String type, String title, int status, String detail, @Constraint(examples = "graph_not_found") String code, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> context, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Violation> violations, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<History.Conflict> conflicts) {
+public record Problem(
+        @Constraint(examples = "urn:hedgerow:problem:graph_not_found") String type,
+        String title,
+        int status,
+        String detail,
+        @Constraint(examples = "graph_not_found") String code,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> context,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Violation> violations,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<History.Conflict> conflicts) {
 
     /** The URN that identifies a failure in {@link #type}. */
     public static String typeOf(Failure failure) {
@@ -21,7 +30,15 @@ public record Problem(@Constraint(examples = "urn:hedgerow:problem:graph_not_fou
 
     /** A problem that the client detects itself, so it has no HTTP status. */
     public static Problem of(Failure failure, String detail) {
-        return new Problem(typeOf(failure), failure.sentence(), 0, detail, failure.code(), Map.of(), List.of(), List.of());
+        return new Problem(
+                typeOf(failure),
+                failure.sentence(),
+                0,
+                detail,
+                failure.code(),
+                Map.of(),
+                List.of(),
+                List.of());
     }
 
     public Problem withStatus(int other) {

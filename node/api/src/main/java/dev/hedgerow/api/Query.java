@@ -1,10 +1,11 @@
 package dev.hedgerow.api;
 
 import dev.hedgerow.api.schema.Constraint;
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A Cypher query. One that changes the graph makes one commit.
  *
@@ -12,10 +13,21 @@ import java.util.Map;
  * @param minCommit the query fails with {@code behind} when its result cannot contain this commit
  * @param readOnly whether a query that changes the graph is refused
  * @param message the message of the commit, if the query changes the graph
- * @param merge a branch. The query sees the state of the branch {@code at} after a merge of this one, which is not stored.
+ * @param merge a branch. The query sees the state of the branch {@code at} after a merge of this
+ *     one, which is not stored.
  * @param id names the query, so that it can be cancelled
  */
-public record Query(@Constraint(max = 65_536) String cypher, Optional<Map<String, @Nullable Object>> parameters, Optional<String> at, Optional<String> minCommit, @Constraint(min = 1, max = 300_000) Optional<Long> timeoutMs, @Constraint(min = 1, max = 1_000_000) Optional<Integer> maxRows, Optional<Boolean> readOnly, @Constraint(max = 4096) Optional<String> message, Optional<String> merge, @Constraint(min = 1, max = 64) Optional<String> id) {
+public record Query(
+        @Constraint(max = 65_536) String cypher,
+        Optional<Map<String, @Nullable Object>> parameters,
+        Optional<String> at,
+        Optional<String> minCommit,
+        @Constraint(min = 1, max = 300_000) Optional<Long> timeoutMs,
+        @Constraint(min = 1, max = 1_000_000) Optional<Integer> maxRows,
+        Optional<Boolean> readOnly,
+        @Constraint(max = 4096) Optional<String> message,
+        Optional<String> merge,
+        @Constraint(min = 1, max = 64) Optional<String> id) {
 
     /** A query on the default branch, with the node's limits. */
     public static Query of(String cypher) {
@@ -27,62 +39,101 @@ public record Query(@Constraint(max = 65_536) String cypher, Optional<Map<String
     }
 
     /** A builder that starts with the components of this query. */
-public Builder toBuilder() {
-var builder = new Builder(cypher);
-builder.parameters = parameters;
-builder.at = at;
-builder.minCommit = minCommit;
-builder.timeoutMs = timeoutMs;
-builder.maxRows = maxRows;
-builder.readOnly = readOnly;
-builder.message = message;
-builder.merge = merge;
-builder.id = id;
-return builder;
-}
+    public Builder toBuilder() {
+        var builder = new Builder(cypher);
+        builder.parameters = parameters;
+        builder.at = at;
+        builder.minCommit = minCommit;
+        builder.timeoutMs = timeoutMs;
+        builder.maxRows = maxRows;
+        builder.readOnly = readOnly;
+        builder.message = message;
+        builder.merge = merge;
+        builder.id = id;
+        return builder;
+    }
 
-/** Sets the optional components of a {@link Query}. */
+    /** Sets the optional components of a {@link Query}. */
     public static final class Builder {
         private final String cypher;
-private Optional<Map<String, @Nullable Object>> parameters = Optional.empty();
-private Optional<String> at = Optional.empty();
-private Optional<String> minCommit = Optional.empty();
-private Optional<Long> timeoutMs = Optional.empty();
-private Optional<Integer> maxRows = Optional.empty();
-private Optional<Boolean> readOnly = Optional.empty();
-private Optional<String> message = Optional.empty();
-private Optional<String> merge = Optional.empty();
-private Optional<String> id = Optional.empty();
+        private Optional<Map<String, @Nullable Object>> parameters = Optional.empty();
+        private Optional<String> at = Optional.empty();
+        private Optional<String> minCommit = Optional.empty();
+        private Optional<Long> timeoutMs = Optional.empty();
+        private Optional<Integer> maxRows = Optional.empty();
+        private Optional<Boolean> readOnly = Optional.empty();
+        private Optional<String> message = Optional.empty();
+        private Optional<String> merge = Optional.empty();
+        private Optional<String> id = Optional.empty();
 
-private Builder(String cypher) { this.cypher = cypher; }
+        private Builder(String cypher) {
+            this.cypher = cypher;
+        }
 
-public Builder parameters(Map<String, @Nullable Object> parameters) { this.parameters = Optional.of(parameters); return this; }
+        public Builder parameters(Map<String, @Nullable Object> parameters) {
+            this.parameters = Optional.of(parameters);
+            return this;
+        }
 
-public Builder at(String at) { this.at = Optional.of(at); return this; }
+        public Builder at(String at) {
+            this.at = Optional.of(at);
+            return this;
+        }
 
-public Builder minCommit(String minCommit) { this.minCommit = Optional.of(minCommit); return this; }
+        public Builder minCommit(String minCommit) {
+            this.minCommit = Optional.of(minCommit);
+            return this;
+        }
 
-public Builder timeout(Duration timeout) { this.timeoutMs = Optional.of(timeout.toMillis()); return this; }
+        public Builder timeout(Duration timeout) {
+            this.timeoutMs = Optional.of(timeout.toMillis());
+            return this;
+        }
 
-public Builder maxRows(int maxRows) { this.maxRows = Optional.of(maxRows); return this; }
+        public Builder maxRows(int maxRows) {
+            this.maxRows = Optional.of(maxRows);
+            return this;
+        }
 
-public Builder readOnly(boolean readOnly) { this.readOnly = Optional.of(readOnly); return this; }
+        public Builder readOnly(boolean readOnly) {
+            this.readOnly = Optional.of(readOnly);
+            return this;
+        }
 
-public Builder message(String message) { this.message = Optional.of(message); return this; }
+        public Builder message(String message) {
+            this.message = Optional.of(message);
+            return this;
+        }
 
-public Builder merge(String merge) { this.merge = Optional.of(merge); return this; }
+        public Builder merge(String merge) {
+            this.merge = Optional.of(merge);
+            return this;
+        }
 
-public Builder id(String id) { this.id = Optional.of(id); return this; }
+        public Builder id(String id) {
+            this.id = Optional.of(id);
+            return this;
+        }
 
-public Query build() { return new Query(cypher, parameters, at, minCommit, timeoutMs, maxRows, readOnly, message, merge, id); }
-}
+        public Query build() {
+            return new Query(
+                    cypher,
+                    parameters,
+                    at,
+                    minCommit,
+                    timeoutMs,
+                    maxRows,
+                    readOnly,
+                    message,
+                    merge,
+                    id);
+        }
+    }
 
-
-/**
- * A request to check a query without running it.
- *
- * @param at a view. Default: {@code main}.
- */
-public record CheckQuery(String cypher, Optional<String> at) {}
-
+    /**
+     * A request to check a query without running it.
+     *
+     * @param at a view. Default: {@code main}.
+     */
+    public record CheckQuery(String cypher, Optional<String> at) {}
 }

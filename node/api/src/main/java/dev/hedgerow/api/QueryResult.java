@@ -1,7 +1,7 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hedgerow.api.schema.SchemaName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,47 +16,60 @@ import org.jspecify.annotations.Nullable;
  * @param truncated whether the result has more than {@code maxRows} rows
  * @param written the changes of a query that changed the graph, as one commit
  */
-public record QueryResult(String graph, String at, String commit, List<Column> columns, List<List<@Nullable Object>> rows, boolean truncated, Optional<Written> written, Statistics statistics) {
+public record QueryResult(
+        String graph,
+        String at,
+        String commit,
+        List<Column> columns,
+        List<List<@Nullable Object>> rows,
+        boolean truncated,
+        Optional<Written> written,
+        Statistics statistics) {
 
-    /** The first or the last line of a streamed result. The lines between them are rows.
- *
- * @param problem replaces the summary if the query fails after its first row
- */
-public record QueryLine(Optional<Header> header, Optional<Summary> summary, Optional<Problem> problem) {
-public static QueryLine of(Header header) { return new QueryLine(Optional.of(header), Optional.empty(), Optional.empty()); }
+    /**
+     * The first or the last line of a streamed result. The lines between them are rows.
+     *
+     * @param problem replaces the summary if the query fails after its first row
+     */
+    public record QueryLine(
+            Optional<Header> header, Optional<Summary> summary, Optional<Problem> problem) {
+        public static QueryLine of(Header header) {
+            return new QueryLine(Optional.of(header), Optional.empty(), Optional.empty());
+        }
 
-public static QueryLine of(Summary summary) { return new QueryLine(Optional.empty(), Optional.of(summary), Optional.empty()); }
-}
+        public static QueryLine of(Summary summary) {
+            return new QueryLine(Optional.empty(), Optional.of(summary), Optional.empty());
+        }
+    }
 
-/** The first line of a streamed result. */
+    /** The first line of a streamed result. */
     @SchemaName("QueryHeader")
-public record Header(String graph, String at, String commit, List<Column> columns) {}
+    public record Header(String graph, String at, String commit, List<Column> columns) {}
 
     /** The last line of a streamed result. */
     @SchemaName("QuerySummary")
-public record Summary(boolean truncated, Optional<Written> written, Statistics statistics) {}
+    public record Summary(boolean truncated, Optional<Written> written, Statistics statistics) {}
 
-/**
- * What a query changed, as one commit.
- *
- * @param counts the numbers of inserted, changed and deleted rows by type
- * @param replayed whether an earlier request with the same {@code Idempotency-Key} made the changes. Then there are no rows.
- */
-@SchemaName("QueryWrites")
-public record Written(Map<String, Counts> counts, boolean replayed) {}
+    /**
+     * What a query changed, as one commit.
+     *
+     * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param replayed whether an earlier request with the same {@code Idempotency-Key} made the
+     *     changes. Then there are no rows.
+     */
+    @SchemaName("QueryWrites")
+    public record Written(Map<String, Counts> counts, boolean replayed) {}
 
-/**
- * A column's name and its Cypher type; {@code ANY} when its values have several.
- */
-public record Column(String name, String type) {}
+    /** A column's name and its Cypher type; {@code ANY} when its values have several. */
+    public record Column(String name, String type) {}
 
-/**
- * The time to run the query, and from request to response.
- *
- * @param executeMs the time to run the query
- * @param totalMs the time from the validated request to the response, with waits
- */
-public record Statistics(long rows, double executeMs, double totalMs) {}
+    /**
+     * The time to run the query, and from request to response.
+     *
+     * @param executeMs the time to run the query
+     * @param totalMs the time from the validated request to the response, with waits
+     */
+    public record Statistics(long rows, double executeMs, double totalMs) {}
 
     /** A node in a cell. */
     public record NodeCell(
@@ -75,21 +88,25 @@ public record Statistics(long rows, double executeMs, double totalMs) {}
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}
 
-/**
- * What a query would return and need, found without running it.
- *
- * @param columns empty if there are problems
- * @param parameters their names without the dollar sign
- * @param writes whether the query changes the graph
- */
-@SchemaName("QueryCheck")
-public record Check(List<String> columns, List<String> parameters, boolean writes, List<QueryProblem> problems) {}
+    /**
+     * What a query would return and need, found without running it.
+     *
+     * @param columns empty if there are problems
+     * @param parameters their names without the dollar sign
+     * @param writes whether the query changes the graph
+     */
+    @SchemaName("QueryCheck")
+    public record Check(
+            List<String> columns,
+            List<String> parameters,
+            boolean writes,
+            List<QueryProblem> problems) {}
 
-/**
- * A problem in a range of a query, counted in UTF-16 code units.
- *
- * @param start the offset of the first character, in UTF-16 code units
- * @param end the offset after the last character
- */
-public record QueryProblem(int start, int end, String message) {}
+    /**
+     * A problem in a range of a query, counted in UTF-16 code units.
+     *
+     * @param start the offset of the first character, in UTF-16 code units
+     * @param end the offset after the last character
+     */
+    public record QueryProblem(int start, int end, String message) {}
 }

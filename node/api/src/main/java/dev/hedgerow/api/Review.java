@@ -1,8 +1,8 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
-import dev.hedgerow.api.schema.Constraint;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.kernel.Violation;
 import java.time.Instant;
 import java.util.List;
@@ -17,125 +17,154 @@ import org.jspecify.annotations.Nullable;
  * @param commit the newest commit of {@code from} when the author asked
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
  * @param returned the last time that a reviewer gave it back to its author
- * @param effect what the merge would do now, with the stored decisions. Absent if the review has ended or a branch was deleted, while the node is too busy, and for the last reviews of a list that takes long.
+ * @param effect what the merge would do now, with the stored decisions. Absent if the review has
+ *     ended or a branch was deleted, while the node is too busy, and for the last reviews of a list
+ *     that takes long.
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge
  */
-public record Review(String id, String graph, String from, String into, String title, String message, String author, Instant createdAt, String commit, @Constraint(oneOf = {"open", "returned", "merged", "closed"}) String state, Optional<Return> returned, Optional<Effect> effect, Optional<String> endedBy, Optional<Instant> endedAt, Optional<String> reason, Optional<String> merged) {
-/**
- * A page of reviews, newest first. {@code next} is the position of the next page.
- */
-@SchemaName("ReviewPage")
-public record Reviews(String graph, List<Review> reviews, Optional<String> next) {}
+public record Review(
+        String id,
+        String graph,
+        String from,
+        String into,
+        String title,
+        String message,
+        String author,
+        Instant createdAt,
+        String commit,
+        @Constraint(oneOf = {"open", "returned", "merged", "closed"}) String state,
+        Optional<Return> returned,
+        Optional<Effect> effect,
+        Optional<String> endedBy,
+        Optional<Instant> endedAt,
+        Optional<String> reason,
+        Optional<String> merged) {
+    /** A page of reviews, newest first. {@code next} is the position of the next page. */
+    @SchemaName("ReviewPage")
+    public record Reviews(String graph, List<Review> reviews, Optional<String> next) {}
 
-/**
- * The message of a reviewer to the author.
- */
-@SchemaName("ReviewReturn")
-public record Return(String actor, Instant at, String message) {}
+    /** The message of a reviewer to the author. */
+    @SchemaName("ReviewReturn")
+    public record Return(String actor, Instant at, String message) {}
 
-/**
- * What the merge of a review would do now, with its decisions.
- *
- * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
- * @param intoCommit the head of {@code into}; send it as {@code ifInto}
- * @param counts the numbers of inserted, changed and deleted rows by type
- * @param openConflicts the number of conflicts without a decision that applies
- * @param violations why the merge would be refused otherwise
- * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
- * @param schema how the merge changes the schema
- * @param brokenQueries names of the graph's queries that run now, and would fail after the merge
- */
-@SchemaName("ReviewEffect")
-public record Effect(String fromCommit, String intoCommit, Map<String, Counts> counts, long openConflicts, List<Violation> violations, List<String> failedChecks, List<SchemaChange> schema, List<String> brokenQueries) {}
+    /**
+     * What the merge of a review would do now, with its decisions.
+     *
+     * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
+     * @param intoCommit the head of {@code into}; send it as {@code ifInto}
+     * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param openConflicts the number of conflicts without a decision that applies
+     * @param violations why the merge would be refused otherwise
+     * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
+     * @param schema how the merge changes the schema
+     * @param brokenQueries names of the graph's queries that run now, and would fail after the
+     *     merge
+     */
+    @SchemaName("ReviewEffect")
+    public record Effect(
+            String fromCommit,
+            String intoCommit,
+            Map<String, Counts> counts,
+            long openConflicts,
+            List<Violation> violations,
+            List<String> failedChecks,
+            List<SchemaChange> schema,
+            List<String> brokenQueries) {}
 
-/**
- * One change of the schema.
- *
- * @param kind {@code add}, {@code change} or {@code remove}
- * @param change as in the plan of a schema
- * @param effect what it does to existing rows and queries
- */
-public record SchemaChange(@Constraint(oneOf = {"add", "change", "remove"}) String kind, @Constraint(examples = "add Part.colour: String?") String change, String effect) {}
+    /**
+     * One change of the schema.
+     *
+     * @param kind {@code add}, {@code change} or {@code remove}
+     * @param change as in the plan of a schema
+     * @param effect what it does to existing rows and queries
+     */
+    public record SchemaChange(
+            @Constraint(oneOf = {"add", "change", "remove"}) String kind,
+            @Constraint(examples = "add Part.colour: String?") String change,
+            String effect) {}
 
+    /**
+     * A page of the conflicts of a review.
+     *
+     * @param total the number of all conflicts, with and without a decision
+     * @param next the position of the next page, empty on the last one
+     */
+    @SchemaName("ReviewConflictPage")
+    public record Conflicts(
+            String graph,
+            String fromCommit,
+            String intoCommit,
+            List<ReviewConflict> conflicts,
+            long total,
+            Optional<String> next) {}
 
-/**
- * A page of the conflicts of a review.
- *
- * @param total the number of all conflicts, with and without a decision
- * @param next the position of the next page, empty on the last one
- */
-@SchemaName("ReviewConflictPage")
-public record Conflicts(String graph, String fromCommit, String intoCommit, List<ReviewConflict> conflicts, long total, Optional<String> next) {}
+    /** A conflict, and the decision that applies to its present values. */
+    public record ReviewConflict(History.Conflict conflict, Optional<Decision> decision) {}
 
-/**
- * A conflict, and the decision that applies to its present values.
- */
-public record ReviewConflict(History.Conflict conflict, Optional<Decision> decision) {}
+    /**
+     * A decision about a conflict.
+     *
+     * @param take {@code ours}, {@code theirs}, {@code base} or {@code value}
+     * @param value the value instead of a side
+     */
+    public record Decision(
+            @Constraint(oneOf = {"ours", "theirs", "base", "value"}) String take,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Object value,
+            String actor,
+            Instant at) {}
 
-/**
- * A decision about a conflict.
- *
- * @param take {@code ours}, {@code theirs}, {@code base} or {@code value}
- * @param value the value instead of a side
- */
-public record Decision(@Constraint(oneOf = {"ours", "theirs", "base", "value"}) String take, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Object value, String actor, Instant at) {}
+    /**
+     * A request to open a review.
+     *
+     * @param from the branch to merge
+     * @param title default: the first line of the message
+     */
+    public record OpenReview(
+            String from,
+            @Constraint(byDefault = "main") Optional<String> into,
+            @Constraint(max = 200) Optional<String> title,
+            @Constraint(max = 2000) Optional<String> message) {}
 
+    /** Decisions about conflicts. */
+    public record DecideReview(List<DecideConflict> resolutions) {}
 
-/**
- * A request to open a review.
- *
- * @param from the branch to merge
- * @param title default: the first line of the message
- */
-public record OpenReview(String from, @Constraint(byDefault = "main") Optional<String> into, @Constraint(max = 200) Optional<String> title, @Constraint(max = 2000) Optional<String> message) {}
+    /**
+     * A decision about a conflict; {@code take: none} withdraws it.
+     *
+     * @param conflict the id of the conflict
+     * @param digest that of the conflict as you saw it
+     * @param take {@code none} withdraws the decision
+     * @param value a value, instead of {@code take}
+     */
+    public record DecideConflict(
+            String conflict,
+            String digest,
+            @Constraint(oneOf = {"ours", "theirs", "base", "none"}) Optional<String> take,
+            Optional<Object> value) {}
 
+    /**
+     * A message for the author.
+     *
+     * @param message what the author should change
+     */
+    public record ReturnReview(@Constraint(max = 2000) String message) {}
 
+    /** The reason for a review that ends without a merge. */
+    public record CloseReview(@Constraint(max = 2000) Optional<String> reason) {}
 
-/**
- * Decisions about conflicts.
- */
-public record DecideReview(List<DecideConflict> resolutions) {}
-
-
-
-/**
- * A decision about a conflict; {@code take: none} withdraws it.
- *
- * @param conflict the id of the conflict
- * @param digest that of the conflict as you saw it
- * @param take {@code none} withdraws the decision
- * @param value a value, instead of {@code take}
- */
-public record DecideConflict(String conflict, String digest, @Constraint(oneOf = {"ours", "theirs", "base", "none"}) Optional<String> take, Optional<Object> value) {}
-
-
-
-/**
- * A message for the author.
- *
- * @param message what the author should change
- */
-public record ReturnReview(@Constraint(max = 2000) String message) {}
-
-
-
-/**
- * The reason for a review that ends without a merge.
- */
-public record CloseReview(@Constraint(max = 2000) Optional<String> reason) {}
-
-
-
-/**
- * A request to merge the branch of a review.
- *
- * @param ifFrom the merge is refused if {@code from} has another head
- * @param ifInto the merge is refused if {@code into} has another head
- * @param message default: title and message of the review
- * @param reason why the branch is merged although a check fails
- */
-public record MergeReview(Optional<String> ifFrom, Optional<String> ifInto, @Constraint(max = 2000) Optional<String> message, @Constraint(max = 1000) Optional<String> reason) {}
-
+    /**
+     * A request to merge the branch of a review.
+     *
+     * @param ifFrom the merge is refused if {@code from} has another head
+     * @param ifInto the merge is refused if {@code into} has another head
+     * @param message default: title and message of the review
+     * @param reason why the branch is merged although a check fails
+     */
+    public record MergeReview(
+            Optional<String> ifFrom,
+            Optional<String> ifInto,
+            @Constraint(max = 2000) Optional<String> message,
+            @Constraint(max = 1000) Optional<String> reason) {}
 }

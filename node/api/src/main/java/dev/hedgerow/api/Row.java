@@ -1,28 +1,46 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.Constraint;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.Map;
+import dev.hedgerow.api.schema.Constraint;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
- * One row of a mutation. A node row has a {@code type}. An edge row has an {@code edge}, and the keys of its ends in {@code from} and {@code to}. 
+ * One row of a mutation. A node row has a {@code type}. An edge row has an {@code edge}, and the
+ * keys of its ends in {@code from} and {@code to}.
  *
- * @param op default: {@code merge} for types with a key, else {@code insert}. {@code upsert} replaces the whole row.
+ * @param op default: {@code merge} for types with a key, else {@code insert}. {@code upsert}
+ *     replaces the whole row.
  * @param from the key of the source node. A composite key is an array.
  * @param to the key of the target node. A composite key is an array.
  * @param ifVersion the write is refused if another commit changed the row since
  * @param data the properties. To delete a node, those of its key.
- * @param where only in a mutation, with {@code update} or {@code delete}: changes all rows of the type that have these values
+ * @param where only in a mutation, with {@code update} or {@code delete}: changes all rows of the
+ *     type that have these values
  */
-public record Row(@Constraint(oneOf = {"insert", "upsert", "merge", "update", "delete"}) @Nullable String op, @Nullable String type, @Nullable String edge, @Nullable String id, @Nullable Object from, @Nullable Object to, @Nullable String ifVersion, @Nullable Map<String, @Nullable Object> data, @Nullable Map<String, @Nullable Object> where) {
+public record Row(
+        @Constraint(oneOf = {"insert", "upsert", "merge", "update", "delete"}) @Nullable String op,
+        @Nullable String type,
+        @Nullable String edge,
+        @Nullable String id,
+        @Nullable Object from,
+        @Nullable Object to,
+        @Nullable String ifVersion,
+        @Nullable Map<String, @Nullable Object> data,
+        @Nullable Map<String, @Nullable Object> where) {
 
     /** A row that is identified by its key and has no precondition. */
-    public Row(String op, @Nullable String type, @Nullable String edge, @Nullable Object from, @Nullable Object to, @Nullable Map<String, @Nullable Object> data) {
+    public Row(
+            String op,
+            @Nullable String type,
+            @Nullable String edge,
+            @Nullable Object from,
+            @Nullable Object to,
+            @Nullable Map<String, @Nullable Object> data) {
         this(op, type, edge, null, from, to, null, data, null);
     }
-
 
     /** Creates or replaces a node with exactly these properties. */
     public static Row upsert(String type, Map<String, @Nullable Object> data) {
@@ -47,13 +65,17 @@ public record Row(@Constraint(oneOf = {"insert", "upsert", "merge", "update", "d
         return new Row("delete", null, edge, from, to, null);
     }
 
-
-/**
- * A mutation, which is one commit.
- *
- * @param on a branch. Default: {@code main}.
- * @param ifHead the write is refused if the branch has another head
- */
-public record Mutate(Optional<String> on, @Constraint(min = 1, max = 10_000, elements = Row.class) List<Map<String, @Nullable Object>> ops, Optional<String> ifHead, @Constraint(max = 4096) Optional<String> message, @Constraint(oneOf = {"diff"}) @JsonProperty("return") Optional<String> wanted) {}
-
+    /**
+     * A mutation, which is one commit.
+     *
+     * @param on a branch. Default: {@code main}.
+     * @param ifHead the write is refused if the branch has another head
+     */
+    public record Mutate(
+            Optional<String> on,
+            @Constraint(min = 1, max = 10_000, elements = Row.class)
+                    List<Map<String, @Nullable Object>> ops,
+            Optional<String> ifHead,
+            @Constraint(max = 4096) Optional<String> message,
+            @Constraint(oneOf = {"diff"}) @JsonProperty("return") Optional<String> wanted) {}
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,50 +15,68 @@ import java.util.Optional;
  * @param text in the schema language
  * @param counts the number of nodes or edges by type
  */
-public record Schema(String graph, String branch, String commit, long version, String text, List<NodeType> nodes, List<EdgeType> edges, Optional<Map<String, Long>> counts) {
+public record Schema(
+        String graph,
+        String branch,
+        String commit,
+        long version,
+        String text,
+        List<NodeType> nodes,
+        List<EdgeType> edges,
+        Optional<Map<String, Long>> counts) {
 
-/**
- * A node type. Nodes of a type without a key have generated ids.
- */
-public record NodeType(String name, List<String> key, List<Property> properties, Optional<String> description) {}
+    /** A node type. Nodes of a type without a key have generated ids. */
+    public record NodeType(
+            String name,
+            List<String> key,
+            List<Property> properties,
+            Optional<String> description) {}
 
-/**
- * An edge type between two node types.
- */
-public record EdgeType(String name, List<String> key, List<Property> properties, Optional<String> description, String from, String to) {}
+    /** An edge type between two node types. */
+    public record EdgeType(
+            String name,
+            List<String> key,
+            List<Property> properties,
+            Optional<String> description,
+            String from,
+            String to) {}
 
-/**
- * A property with its type in the schema language.
- */
-public record Property(String name, String type, boolean nullable, Optional<String> description) {}
+    /** A property with its type in the schema language. */
+    public record Property(
+            String name, String type, boolean nullable, Optional<String> description) {}
 
+    /**
+     * The migration of a branch to a schema.
+     *
+     * @param version the version that the branch follows
+     * @param result the version after the migration
+     * @param steps the steps of the migration. Empty if nothing changes.
+     * @param refusals the reasons why the migration is impossible
+     * @param operation executes the migration, after a request to apply it
+     */
+    @SchemaName("SchemaPlan")
+    public record Plan(
+            String graph,
+            String branch,
+            long version,
+            long result,
+            List<String> steps,
+            List<Violation> refusals,
+            Optional<Operation> operation) {}
 
-/**
- * The migration of a branch to a schema.
- *
- * @param version the version that the branch follows
- * @param result the version after the migration
- * @param steps the steps of the migration. Empty if nothing changes.
- * @param refusals the reasons why the migration is impossible
- * @param operation executes the migration, after a request to apply it
- */
-@SchemaName("SchemaPlan")
-public record Plan(String graph, String branch, long version, long result, List<String> steps, List<Violation> refusals, Optional<Operation> operation) {}
+    /**
+     * The graphs with the same plan. Without steps and refusals, they have the schema already.
+     *
+     * @param graphs their names
+     */
+    public record GraphPlan(List<String> steps, List<Violation> refusals, List<String> graphs) {}
 
-
-/**
- * The graphs with the same plan. Without steps and refusals, they have the schema already.
- *
- * @param graphs their names
- */
-public record GraphPlan(List<String> steps, List<Violation> refusals, List<String> graphs) {}
-
-/**
- * The plans of a page of graphs. {@code next} is the position of the next page.
- *
- * @param next the {@code after} of the next page; absent on the last one
- */
-public record GraphPlans(List<GraphPlan> plans, Optional<String> next) {
+    /**
+     * The plans of a page of graphs. {@code next} is the position of the next page.
+     *
+     * @param next the {@code after} of the next page; absent on the last one
+     */
+    public record GraphPlans(List<GraphPlan> plans, Optional<String> next) {
         /** Groups graphs by their plans. */
         public static final class Groups {
             private final Map<List<?>, List<String>> names = new LinkedHashMap<>();
@@ -98,31 +116,35 @@ public record GraphPlans(List<GraphPlan> plans, Optional<String> next) {
      */
     public record FailedGraphs(String reason, long count, List<String> graphs) {}
 
+    /**
+     * A request to change a schema.
+     *
+     * @param schema the text of a .pg file
+     * @param on a branch. Default: {@code main}.
+     * @param file the file name in error messages
+     * @param ifVersion the change is refused if the branch follows another version
+     */
+    public record ChangeSchema(
+            String schema,
+            Optional<String> on,
+            Optional<String> file,
+            Optional<Integer> ifVersion) {}
 
-/**
- * A request to change a schema.
- *
- * @param schema the text of a .pg file
- * @param on a branch. Default: {@code main}.
- * @param file the file name in error messages
- * @param ifVersion the change is refused if the branch follows another version
- */
-public record ChangeSchema(String schema, Optional<String> on, Optional<String> file, Optional<Integer> ifVersion) {}
-
-
-
-/**
- * A request to change the schemas of many graphs.
- *
- * @param graphs a pattern of names, in which {@code *} stands for any characters
- * @param schema the text of a .pg file
- * @param file the file name in error messages
- * @param after for a plan, {@code next} of the previous page
- */
-public record ChangeGraphs(@Constraint(max = 100, examples = "cust/*") String graphs, String schema, Optional<String> file, Optional<String> after) {
+    /**
+     * A request to change the schemas of many graphs.
+     *
+     * @param graphs a pattern of names, in which {@code *} stands for any characters
+     * @param schema the text of a .pg file
+     * @param file the file name in error messages
+     * @param after for a plan, {@code next} of the previous page
+     */
+    public record ChangeGraphs(
+            @Constraint(max = 100, examples = "cust/*") String graphs,
+            String schema,
+            Optional<String> file,
+            Optional<String> after) {
         public String source() {
             return file.filter(name -> !name.isEmpty()).orElse("schema");
         }
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.api;
 
-import dev.hedgerow.api.schema.SchemaName;
 import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,16 +10,44 @@ import java.util.Optional;
  *
  * @param sizeBytes absent while the usage is unknown, as {@code usedBytes}
  */
-public record Volume(Optional<Long> sizeBytes, Optional<Long> usedBytes, String id, @Constraint(oneOf = {"available", "claimed", "attaching", "attached", "detaching", "lost", "retired"}) String state, boolean expanding, String zone, String tier, long graphs, long slots, Optional<String> instance, long epoch) {
-/**
- * A page of volumes. {@code next} is the position of the next page, empty on the last one.
- */
-@SchemaName("VolumePage")
-public record Page(List<Volume> volumes, Optional<String> next) {}
+public record Volume(
+        Optional<Long> sizeBytes,
+        Optional<Long> usedBytes,
+        String id,
+        @Constraint(
+                        oneOf = {
+                            "available",
+                            "claimed",
+                            "attaching",
+                            "attached",
+                            "detaching",
+                            "lost",
+                            "retired"
+                        })
+                String state,
+        boolean expanding,
+        String zone,
+        String tier,
+        long graphs,
+        long slots,
+        Optional<String> instance,
+        long epoch) {
+    /** A page of volumes. {@code next} is the position of the next page, empty on the last one. */
+    @SchemaName("VolumePage")
+    public record Page(List<Volume> volumes, Optional<String> next) {}
 
-/**
- * The volume and the instance of a graph's projection.
- */
-public record Placement(String graph, String name, String owner, String tenant, String volume, Optional<String> instance, Optional<String> parent, boolean subgraph, @Constraint(oneOf = {"reserved", "creating", "active", "moving", "deleting", "deleted"}) String state, long epoch, Optional<String> route) {}
-
+    /** The volume and the instance of a graph's projection. */
+    public record Placement(
+            String graph,
+            String name,
+            String owner,
+            String tenant,
+            String volume,
+            Optional<String> instance,
+            Optional<String> parent,
+            boolean subgraph,
+            @Constraint(oneOf = {"reserved", "creating", "active", "moving", "deleting", "deleted"})
+                    String state,
+            long epoch,
+            Optional<String> route) {}
 }

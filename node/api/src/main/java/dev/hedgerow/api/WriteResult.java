@@ -13,7 +13,15 @@ import java.util.Optional;
  * @param diff the changed rows, if the request asked for them
  * @param read for a load, the number of rows read, also rows without a change
  */
-public record WriteResult(String graph, String branch, String commit, Map<String, Counts> counts, boolean replayed, Optional<Boolean> preview, Optional<List<History.Change>> diff, Optional<Long> read) {
+public record WriteResult(
+        String graph,
+        String branch,
+        String commit,
+        Map<String, Counts> counts,
+        boolean replayed,
+        Optional<Boolean> preview,
+        Optional<List<History.Change>> diff,
+        Optional<Long> read) {
     /** The result of a commit. */
     public static WriteResult committed(
             String graph,

@@ -1,6 +1,7 @@
 package dev.hedgerow.server;
 
 import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -26,7 +27,6 @@ import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.Backups;
@@ -425,11 +425,9 @@ public final class Main {
         }
     }
 
-
     /** The version of this build, {@code development} outside an archive. */
     private static String buildVersion() {
         String version = Main.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }
-
 }

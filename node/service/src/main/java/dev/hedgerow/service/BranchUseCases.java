@@ -1,12 +1,12 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,14 +1,13 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.fleet.AllocateRequest;
 import dev.hedgerow.fleet.Owner;
 import dev.hedgerow.fleet.PlacementState;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;

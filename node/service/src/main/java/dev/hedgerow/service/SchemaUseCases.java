@@ -1,8 +1,8 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;

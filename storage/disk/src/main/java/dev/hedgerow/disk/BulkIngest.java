@@ -1,6 +1,5 @@
 package dev.hedgerow.disk;
 
-
 import java.util.Iterator;
 import java.util.List;
 

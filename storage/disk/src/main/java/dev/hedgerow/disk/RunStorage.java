@@ -1,7 +1,5 @@
 package dev.hedgerow.disk;
 
-
-
 import java.util.Iterator;
 
 /** Temporary storage for sorted runs. */

@@ -1,7 +1,5 @@
 package dev.hedgerow.disk;
 
-
-
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Durability;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -11,7 +12,6 @@ import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.replica.StoredGroups;
 import dev.hedgerow.store.replica.StoredPosition;
-import dev.hedgerow.disk.Durability;
 import dev.hedgerow.store.storage.ReadOnlyRocksDb;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;

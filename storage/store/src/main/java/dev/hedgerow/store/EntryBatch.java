@@ -1,7 +1,7 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.store.log.StorageFormat;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.store.sort.MergedRuns;
-import dev.hedgerow.store.sort.RunFiles;
 import dev.hedgerow.disk.RunStorage;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.store.sort.MergedRuns;
+import dev.hedgerow.store.sort.RunFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -38,7 +38,6 @@ public final class ExternalSorter implements AutoCloseable {
 
     private int filling;
     private long count;
-
 
     /**
      * Creates a stable sorter, which keeps all records.

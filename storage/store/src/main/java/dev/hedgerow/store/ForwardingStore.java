@@ -104,7 +104,6 @@ public abstract class ForwardingStore implements Store {
         return store.lastModified(range);
     }
 
-
     @Override
     public List<Range> ranges() {
         return store.ranges();

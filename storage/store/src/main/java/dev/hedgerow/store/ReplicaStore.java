@@ -1,6 +1,8 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -29,8 +31,6 @@ import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
-import dev.hedgerow.disk.BulkIngest;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.PinnedTimestamps;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
@@ -266,7 +266,6 @@ final class ReplicaStore implements Store {
     public LastModified lastModified(KeyRange range) {
         return replica.lastModified(range);
     }
-
 
     @Override
     public List<Range> ranges() {

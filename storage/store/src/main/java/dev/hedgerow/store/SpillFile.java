@@ -1,9 +1,9 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.disk.SortBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

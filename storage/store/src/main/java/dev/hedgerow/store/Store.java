@@ -145,7 +145,6 @@ public interface Store extends AutoCloseable {
     /** Records from now on when the range was last changed, until the store is closed. */
     LastModified lastModified(KeyRange range);
 
-
     /** The ranges of the layers' keys with their Raft groups, in the order of their keys. */
     List<Range> ranges();
 
@@ -194,9 +193,6 @@ public interface Store extends AutoCloseable {
      * @param generation the commit that gave it to this group; zero if it has never moved
      */
     record Range(KeyRange keys, int group, CommitTimestamp generation) {}
-
-
-
 
     /**
      * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of

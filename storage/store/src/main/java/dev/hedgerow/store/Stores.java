@@ -1,12 +1,12 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Durability;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.backup.StoreFolder;
-import dev.hedgerow.disk.Durability;
 import dev.hedgerow.store.storage.RocksLibrary;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.disk.Storage;
 import java.nio.file.Path;
 
 /** Opens a store in a folder, or on another {@link Storage}. */
@@ -80,7 +80,7 @@ public final class Stores {
 
     /** Opens the embedded store on a storage, which closes with it, with options. */
     public static Store open(Storage storage, Environment environment, StoreOptions options) {
-                try {
+        try {
             return ReplicaStore.local(storage, environment, options);
         } catch (RuntimeException | Error e) {
             storage.close();

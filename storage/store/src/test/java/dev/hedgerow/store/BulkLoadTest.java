@@ -1,6 +1,5 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.load.BulkLoadCleaner;
 import java.time.Duration;

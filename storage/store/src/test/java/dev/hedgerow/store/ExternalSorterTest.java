@@ -1,8 +1,8 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.disk.KeyedBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.store.sort.RunFiles;
 import java.nio.charset.StandardCharsets;

@@ -1,20 +1,20 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.commit.Change;
 import dev.hedgerow.store.commit.OldestWork;
 import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Sequencer;
 import dev.hedgerow.store.log.LocalLog;
 import dev.hedgerow.store.replica.Replica;
-import dev.hedgerow.disk.Storage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;

@@ -73,10 +73,7 @@ final class FormatFixture {
         abandoned.finish();
     }
 
-    /**
-     * Writes consecutive deleted keys with a stored tombstone
-     * range.
-     */
+    /** Writes consecutive deleted keys with a stored tombstone range. */
     static void writeGone(Store store) {
         store.transact(tx -> {
             for (int i = 0; i < GONE_ROWS; i++) {

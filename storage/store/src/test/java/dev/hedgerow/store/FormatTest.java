@@ -3,12 +3,12 @@ package dev.hedgerow.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.disk.Batch;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,8 +49,9 @@ final class FormatTest {
         }
     }
 
-
-    /** The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}. */
+    /**
+     * The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}.
+     */
     @Test
     void storeKeptSinceFormatFourIsRead() throws IOException {
         unpack("store-format-4.zip");
@@ -76,7 +77,6 @@ final class FormatTest {
         return resource;
     }
 
-
     private void setFormat(int format) {
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             var batch = new Batch();
@@ -90,8 +90,8 @@ final class FormatTest {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
-void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
+    @ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
+    void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
         Stores.open(folder, environment).close();
         setFormat(format);
         assertRefused(format);
@@ -103,7 +103,8 @@ void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
 
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
-                .hasMessageContaining("has format %d, and this release reads format 4".formatted(format))
+                .hasMessageContaining(
+                        "has format %d, and this release reads format 4".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

@@ -2,12 +2,12 @@ package dev.hedgerow.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,8 @@ final class LastModifiedTest {
     private static final KeyRange RANGE = KeyRange.below(SPACE, Tuple.of("watched"));
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
+    private final Store store =
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
 
     @AfterEach
     void close() {

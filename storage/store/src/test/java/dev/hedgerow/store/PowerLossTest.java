@@ -1,9 +1,9 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.disk.Storage;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,9 +1,9 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.disk.KeyedBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.store.SpillFile.Section;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.disk.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.hedgerow.acceptance;
 
-import dev.hedgerow.api.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Token;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +52,12 @@ class HostileClientsTest {
             var client = node.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             var requested =
-                    new Token.CreateToken("reader", Optional.of("read"), Optional.empty(), Optional.empty(), Optional.empty());
+                    new Token.CreateToken(
+                            "reader",
+                            Optional.of("read"),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty());
             String token = client.tokens().create(requested).token().orElseThrow();
             HttpRequest.Builder query =
                     HttpRequest.newBuilder(URI.create(node.url() + "/v1/graphs/towns/query"))

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -40,7 +40,9 @@ class KillTest {
                             """
                             MATCH (a:Account) OPTIONAL MATCH (a)-[p:Pays]->(:Account)
                             RETURN count(DISTINCT a.code), count(p)\
-                            """).timeout(Duration.ofSeconds(30)).build();
+                            """)
+                    .timeout(Duration.ofSeconds(30))
+                    .build();
 
     @TempDir Path folder;
     private final long seed = Seeds.next();
@@ -91,9 +93,7 @@ class KillTest {
         var ended = new AtomicBoolean();
         GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);
         Thread warming =
-                AcceptanceFixture.ENVIRONMENT
-                        .threads()
-                        .start("warm", () -> warm(graph, ended));
+                AcceptanceFixture.ENVIRONMENT.threads().start("warm", () -> warm(graph, ended));
         AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(random.nextInt(20, 1500)));
         node.kill();
         ended.set(true);
@@ -163,7 +163,8 @@ class KillTest {
                 .as("seed %d", seed)
                 .containsEntry("Account", 2 * entries)
                 .containsEntry("Pays", entries);
-        QueryResult queryResult = ledger.graph().query(COUNT.toBuilder().minCommit(truth.commit()).build());
+        QueryResult queryResult =
+                ledger.graph().query(COUNT.toBuilder().minCommit(truth.commit()).build());
         assertThat(queryResult.rows())
                 .as("Cypher; seed %d", seed)
                 .hasToString("[[%d, %d]]".formatted(2 * entries, entries));

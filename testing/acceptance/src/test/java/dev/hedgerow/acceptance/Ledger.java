@@ -1,10 +1,10 @@
 package dev.hedgerow.acceptance;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.time.Duration;
 import java.util.ArrayList;

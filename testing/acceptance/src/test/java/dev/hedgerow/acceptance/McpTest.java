@@ -1,14 +1,14 @@
 package dev.hedgerow.acceptance;
 
-import dev.hedgerow.api.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Token;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.packagednode.PackagedNode;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -62,7 +62,12 @@ class McpTest {
         agentToken =
                 person.tokens()
                         .create(
-                                new Token.CreateToken("robin", Optional.of("write"), Optional.empty(), Optional.of("agent/"), Optional.empty()))
+                                new Token.CreateToken(
+                                        "robin",
+                                        Optional.of("write"),
+                                        Optional.empty(),
+                                        Optional.of("agent/"),
+                                        Optional.empty()))
                         .token()
                         .orElseThrow();
     }

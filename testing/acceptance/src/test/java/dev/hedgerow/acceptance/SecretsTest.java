@@ -1,8 +1,8 @@
 package dev.hedgerow.acceptance;
 
-import dev.hedgerow.api.Token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Token;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +36,12 @@ class SecretsTest {
             String administrator = node.token().orElseThrow();
             var client = node.client(Duration.ofMinutes(2));
             var requested =
-                    new Token.CreateToken("agent", Optional.of("read"), Optional.empty(), Optional.empty(), Optional.empty());
+                    new Token.CreateToken(
+                            "agent",
+                            Optional.of("read"),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty());
             String made = client.tokens().create(requested).token().orElseThrow();
             secrets.addAll(List.of(administrator, made));
             for (String token : secrets) {

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -99,7 +99,10 @@ class StoryTest {
         assertThat(again.log("main", Optional.of(100), Optional.empty()).commits()).isEqualTo(log);
         assertThat(again.branches()).extracting(History.Branch::name).contains("closing", "main");
         QueryResult queryResult =
-                again.query(Query.builder("MATCH (a:Airport) RETURN count(*)").minCommit(before.commit()).build());
+                again.query(
+                        Query.builder("MATCH (a:Airport) RETURN count(*)")
+                                .minCommit(before.commit())
+                                .build());
         assertThat(queryResult.rows()).hasToString("[[3375]]");
         assertThat(again.release("main").freshness().state()).isEqualTo("fresh");
         node.terminate();
@@ -140,7 +143,8 @@ class StoryTest {
     private static void theAnswersAreKnown(GraphClient graph) {
         QueryResult busiest = graph.query(Query.of(BUSIEST));
         assertThat(busiest.rows().getFirst()).hasToString("[ATL, 829034]");
-        QueryResult hops = graph.query(Query.builder(TWO_HOPS).parameters(Map.of("from", "ABE")).build());
+        QueryResult hops =
+                graph.query(Query.builder(TWO_HOPS).parameters(Map.of("from", "ABE")).build());
         assertThat(hops.rows()).hasToString("[[208]]");
         QueryResult routes = graph.query(Query.of(TOTALS));
         assertThat(routes.rows().getFirst().getFirst()).hasToString("5366");

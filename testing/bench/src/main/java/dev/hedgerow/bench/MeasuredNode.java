@@ -29,7 +29,9 @@ public final class MeasuredNode implements AutoCloseable {
 
     /** The same with additional environment variables. */
     public static MeasuredNode start(Path data, Map<String, String> environment, String... flags) {
-        var node = new PackagedNode(DistributionFolder.folder(), data, Environment.system(), List.of(flags));
+        var node =
+                new PackagedNode(
+                        DistributionFolder.folder(), data, Environment.system(), List.of(flags));
         node.set("JAVA_HOME", System.getProperty("java.home"));
         // nodes announce themselves in this folder: no other node uses it
         node.set("HOME", data.resolveSibling("home").toString());
@@ -82,7 +84,12 @@ public final class MeasuredNode implements AutoCloseable {
 
     /** The CPU time of all threads of the process. */
     public long processorNanos() {
-        return ProcessHandle.of(pid()).orElseThrow().info().totalCpuDuration().orElseThrow().toNanos();
+        return ProcessHandle.of(pid())
+                .orElseThrow()
+                .info()
+                .totalCpuDuration()
+                .orElseThrow()
+                .toNanos();
     }
 
     @Override

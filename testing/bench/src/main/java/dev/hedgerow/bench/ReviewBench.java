@@ -83,10 +83,7 @@ final class ReviewBench implements Benchmark {
                     "/v1/graphs/%s/queries/query-%02d".formatted(GRAPH, i),
                     "{\"cypher\":\"%s\",\"kind\":\"%s\"}".formatted(cypher, kind));
         }
-        var _ =
-                node.client()
-                        .operations()
-                        .watch(node.client().graph(GRAPH).warm().id(), _ -> {});
+        var _ = node.client().operations().watch(node.client().graph(GRAPH).warm().id(), _ -> {});
     }
 
     private static void load(MeasuredNode node, String branch, Path file) {

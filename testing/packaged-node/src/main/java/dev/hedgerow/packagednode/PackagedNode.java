@@ -23,20 +23,13 @@ public final class PackagedNode extends NodeProcess {
      */
     public PackagedNode(Path distribution, Path data, Environment world, List<String> flags) {
         super(distribution.resolve("bin/hedgerow"), data, 0, world);
-addFlags(flags);
+        addFlags(flags);
     }
 
     /** The folder of the packaged node from the build. */
     public static Path distribution() {
         return Repository.file("dist/target/hedgerow");
     }
-
-
-
-
-
-
-
 
     /** Stops the process with SIGSTOP. It does not know that time passes. */
     public void pause() {
@@ -47,18 +40,4 @@ addFlags(flags);
     public void resume() {
         var _ = SystemCommand.run("kill", "-CONT", Long.toString(pid()));
     }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 }

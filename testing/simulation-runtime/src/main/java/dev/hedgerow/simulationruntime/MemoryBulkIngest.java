@@ -1,11 +1,11 @@
 package dev.hedgerow.simulationruntime;
 
-import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
+import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.disk.Storage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,14 +1,12 @@
 package dev.hedgerow.simulationruntime;
 
-import dev.hedgerow.kernel.Clock;
-
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
-
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

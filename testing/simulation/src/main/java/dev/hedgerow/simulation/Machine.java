@@ -1,9 +1,9 @@
 package dev.hedgerow.simulation;
 
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;

@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation;
 
-import java.lang.System.Logger.Level;
 import dev.hedgerow.kernel.LogLevels;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
@@ -12,6 +11,7 @@ import dev.hedgerow.simulation.store.ClusterScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
+import java.lang.System.Logger.Level;
 import java.util.List;
 
 /** Lists and runs all simulation scenarios. */
@@ -29,7 +29,6 @@ public final class Scenarios {
                     new ClusterScenario(3),
                     new ConsistencyScenario(1),
                     new ConsistencyScenario(3));
-
 
     static {
         // these messages are about injected faults

@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.kernel.HedgerowException;
 import static dev.hedgerow.simulation.ThreeGroups.ROWS;
 import static dev.hedgerow.simulation.ThreeGroups.increment;
 import static dev.hedgerow.simulation.ThreeGroups.play;
@@ -11,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -40,7 +40,6 @@ final class SeveralGroupsTest {
             assertThat(read.await()).as("both rows").containsExactly(1L, 1L);
         });
     }
-
 
     @Test
     void K15_anotherNodeFinishesACommitWhoseCoordinatorHasCrashed() {
@@ -391,9 +390,15 @@ final class SeveralGroupsTest {
             try (var snapshot = groups.store(0).snapshot()) {
                 Duration took =
                         groups.time(() ->
-                                assertThatThrownBy(() -> snapshot.scan(rows(0, 300), 10, Reader.Direction.ASCENDING))
+                                assertThatThrownBy(() ->
+                                                snapshot.scan(
+                                                        rows(0, 300),
+                                                        10,
+                                                        Reader.Direction.ASCENDING))
                                         .isInstanceOf(HedgerowException.class));
-                assertThat(took).as("one deadline for both groups").isLessThan(Duration.ofMillis(5_500));
+                assertThat(took)
+                        .as("one deadline for both groups")
+                        .isLessThan(Duration.ofMillis(5_500));
             }
             assertThat(rowValues(groups.store(0), 99)).as("another group").containsExactly(3L);
         });

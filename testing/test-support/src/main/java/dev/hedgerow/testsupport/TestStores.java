@@ -1,9 +1,9 @@
 package dev.hedgerow.testsupport;
 
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -43,7 +43,9 @@ public final class TestStores {
 
     /** Opens the store on this disk, with what earlier stores on it have committed. */
     public static Store open(MemoryDisk disk, Environment environment) {
-        return isReplicated() ? openFollower(disk, environment) : Stores.open(disk.attach(), environment);
+        return isReplicated()
+                ? openFollower(disk, environment)
+                : Stores.open(disk.attach(), environment);
     }
 
     /** Starts a leader, and a follower on this disk. Closing the follower closes both. */
@@ -63,7 +65,12 @@ public final class TestStores {
                         environment,
                         StoreOptions.DEFAULT,
                         cluster.leader());
-        Store follower = Stores.open(disk.attachWithoutLog(), environment, StoreOptions.DEFAULT, cluster.follower());
+        Store follower =
+                Stores.open(
+                        disk.attachWithoutLog(),
+                        environment,
+                        StoreOptions.DEFAULT,
+                        cluster.follower());
         for (int group = 1; group < GROUPS; group++) {
             var subspaces = new ArrayList<KeyRange>();
             for (int number = FIRST_SUBSPACE + group; number <= LAST_SUBSPACE; number += GROUPS) {

@@ -1,11 +1,11 @@
 package dev.hedgerow.torture;
 
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.client.QueryRows;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.torture.Registers.Outcome;
 import dev.hedgerow.torture.TransferWorkload.Ledger;
 import dev.hedgerow.torture.TransferWorkload.Totals;
@@ -99,7 +99,8 @@ final class GraphAccounts implements TransferWorkload.Accounts {
             accounts.rows().forEach(row -> balances.put(number(row.get(0)), number(row.get(1))));
             var transfers = new ArrayList<Transfer>();
             // a write with an unknown outcome can still take effect between the two queries
-            try (QueryRows rows = graph(node).rows(TRANSFERS.toBuilder().at(accounts.commit()).build())) {
+            try (QueryRows rows =
+                    graph(node).rows(TRANSFERS.toBuilder().at(accounts.commit()).build())) {
                 for (var row = rows.row(); row.isPresent(); row = rows.row()) {
                     List<@Nullable Object> cells = row.orElseThrow();
                     transfers.add(

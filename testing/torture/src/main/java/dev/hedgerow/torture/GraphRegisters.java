@@ -1,9 +1,9 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.client.ClientException;
-import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.simulation.RegisterOperation;
 import java.util.List;
@@ -39,7 +39,11 @@ final class GraphRegisters implements Registers {
                 var values =
                         Map.<String, @Nullable Object>of(
                                 "id", register, "value", value, "expected", expected);
-                boolean fits = !graph(node).query(CHANGE.toBuilder().parameters(values).build()).rows().isEmpty();
+                boolean fits =
+                        !graph(node)
+                                .query(CHANGE.toBuilder().parameters(values).build())
+                                .rows()
+                                .isEmpty();
                 return fits ? Outcome.WRITTEN : Outcome.REFUSED;
             }
             Row row = Row.upsert(TYPE, Map.of("id", register, "value", value));
@@ -61,7 +65,10 @@ final class GraphRegisters implements Registers {
     }
 
     private static long queried(Endpoint node, int register) {
-        var rows = graph(node).query(READ.toBuilder().parameters(Map.of("id", register)).build()).rows();
+        var rows =
+                graph(node)
+                        .query(READ.toBuilder().parameters(Map.of("id", register)).build())
+                        .rows();
         return rows.isEmpty() ? 0 : number(rows.getFirst().getFirst());
     }
 

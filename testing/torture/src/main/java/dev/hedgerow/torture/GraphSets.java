@@ -1,7 +1,7 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.client.ClientException;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.torture.Registers.Outcome;
 import dev.hedgerow.torture.SetWorkload.Member;
 import java.util.List;
@@ -49,7 +49,12 @@ final class GraphSets implements SetWorkload.Sets {
 
     private static List<List<Long>> query(
             Endpoint node, String cypher, Map<String, @Nullable Object> parameters) {
-        return node.rest().graph(GRAPH).query(Query.builder(cypher).parameters(parameters).build()).rows().stream()
+        return node
+                .rest()
+                .graph(GRAPH)
+                .query(Query.builder(cypher).parameters(parameters).build())
+                .rows()
+                .stream()
                 .map(row -> row.stream().map(cell -> Long.valueOf(String.valueOf(cell))).toList())
                 .toList();
     }

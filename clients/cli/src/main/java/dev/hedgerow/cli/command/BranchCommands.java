@@ -174,7 +174,12 @@ public final class BranchCommands {
             String entity = dot < 0 ? what : what.substring(0, dot);
             String property = dot < 0 ? null : what.substring(dot + 1);
             String side = text.substring(equals + 1);
-            resolutions.add(new History.Resolution(entity, Optional.ofNullable(property), Optional.of(side), Optional.empty()));
+            resolutions.add(
+                    new History.Resolution(
+                            entity,
+                            Optional.ofNullable(property),
+                            Optional.of(side),
+                            Optional.empty()));
         }
         return resolutions;
     }

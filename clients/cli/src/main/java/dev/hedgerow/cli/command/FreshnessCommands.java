@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;

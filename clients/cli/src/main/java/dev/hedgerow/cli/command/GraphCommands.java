@@ -1,9 +1,9 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -164,7 +164,13 @@ public final class GraphCommands {
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message) {
-        var restore = new History.Restore(at, Optional.of(graphAddress.branch()), ifHead, message, Optional.of(preview));
+        var restore =
+                new History.Restore(
+                        at,
+                        Optional.of(graphAddress.branch()),
+                        ifHead,
+                        message,
+                        Optional.of(preview));
         WriteResult result;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =

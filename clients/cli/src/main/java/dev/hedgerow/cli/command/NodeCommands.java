@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.Versions;

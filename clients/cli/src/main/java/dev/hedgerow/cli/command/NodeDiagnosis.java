@@ -1,10 +1,10 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.NodeStatus;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.session.Session;

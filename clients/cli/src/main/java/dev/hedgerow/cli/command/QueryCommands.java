@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.query.CypherShell;
 import dev.hedgerow.cli.query.QueryCancellation;
@@ -14,7 +15,6 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.client.QueryRows;
 import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
@@ -94,11 +94,14 @@ public final class QueryCommands {
         boolean streamed = format.isStreamed() && !session.json();
         var query =
                 new Query(
-                        text, Optional.of(values(parameters)),
+                        text,
+                        Optional.of(values(parameters)),
                         graphAddress.at(),
                         minCommit,
                         timeout.map(seconds -> (long) (seconds * 1000)),
-                        streamed ? maxRows : maxRows.or(this::shown), Optional.empty(), message,
+                        streamed ? maxRows : maxRows.or(this::shown),
+                        Optional.empty(),
+                        message,
                         merge,
                         Optional.of(new Ids(session.environment()).body()));
         return streamed ? stream(graphAddress, query, format) : answer(graphAddress, query, format);
@@ -157,7 +160,8 @@ public final class QueryCommands {
                         history,
                         text -> {
                             var id = new Ids(session.environment()).body();
-                            Query query = Query.builder(text).at(graphAddress.branch()).id(id).build();
+                            Query query =
+                                    Query.builder(text).at(graphAddress.branch()).id(id).build();
                             var _ = answer(graphAddress, query, ResultFormat.TABLE);
                             session.terminal().out().flush();
                         },
@@ -214,7 +218,12 @@ public final class QueryCommands {
                             defaultValue = "100")
                     int limit) {
         var requested =
-                new FindResult.FindRequest(type, Optional.of(values(where)), graphAddress.at(), Optional.of(limit), Optional.empty());
+                new FindResult.FindRequest(
+                        type,
+                        Optional.of(values(where)),
+                        graphAddress.at(),
+                        Optional.of(limit),
+                        Optional.empty());
         FindResult.Page page = session.node().graph(graphAddress.graph()).find(requested);
         return session.answer(page, this::print);
     }

@@ -129,7 +129,12 @@ final class RowUpdate {
             do {
                 FindResult.Page page =
                         calls.find(
-                                new FindResult.FindRequest(type, Optional.of(requested), Optional.of(at), Optional.of(PAGE), after));
+                                new FindResult.FindRequest(
+                                        type,
+                                        Optional.of(requested),
+                                        Optional.of(at),
+                                        Optional.of(PAGE),
+                                        after));
                 for (FindResult.Row row : page.rows()) {
                     out.write(JsonMapper.shared().writeValueAsString(op(row)));
                     out.write('\n');

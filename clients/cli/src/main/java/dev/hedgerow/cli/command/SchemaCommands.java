@@ -95,7 +95,11 @@ public final class SchemaCommands {
 
     private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, Path file)
             throws IOException {
-        return new Schema.ChangeGraphs(graphAddress.graph(), InputFiles.text(file), Optional.of(file.getFileName().toString()), Optional.empty());
+        return new Schema.ChangeGraphs(
+                graphAddress.graph(),
+                InputFiles.text(file),
+                Optional.of(file.getFileName().toString()),
+                Optional.empty());
     }
 
     private int planGraphs(GraphAddress graphAddress, Path file) throws IOException {
@@ -198,7 +202,11 @@ public final class SchemaCommands {
 
     private static Schema.ChangeSchema wanted(GraphAddress graphAddress, Path file)
             throws IOException {
-        return new Schema.ChangeSchema(InputFiles.text(file), Optional.of(graphAddress.branch()), Optional.of(file.getFileName().toString()), Optional.empty());
+        return new Schema.ChangeSchema(
+                InputFiles.text(file),
+                Optional.of(graphAddress.branch()),
+                Optional.of(file.getFileName().toString()),
+                Optional.empty());
     }
 
     private void print(Schema.Plan plan) {

@@ -64,7 +64,12 @@ public final class TokenCommands {
                             description = "How long, such as 12h or 30d; default: never expires")
                     Optional<String> valid) {
         var requested =
-                new Token.CreateToken(name, Optional.of(right.toString()), Optional.ofNullable(graphs), branches, valid.map(text -> Durations.parse(text).toSeconds()));
+                new Token.CreateToken(
+                        name,
+                        Optional.of(right.toString()),
+                        Optional.ofNullable(graphs),
+                        branches,
+                        valid.map(text -> Durations.parse(text).toSeconds()));
         Token made = session.node().tokens().create(requested);
         return session.answer(
                 made,

@@ -1,8 +1,8 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.api.Token;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Token;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
@@ -52,7 +52,12 @@ final class AgentScript {
         String token =
                 person.tokens()
                         .create(
-                                new Token.CreateToken("agent", Optional.of("write"), Optional.of(List.of(GRAPH)), Optional.of("agent/"), Optional.empty()))
+                                new Token.CreateToken(
+                                        "agent",
+                                        Optional.of("write"),
+                                        Optional.of(List.of(GRAPH)),
+                                        Optional.of("agent/"),
+                                        Optional.empty()))
                         .token()
                         .orElseThrow();
         demoOutput.line("The agent's token writes to branches that begin with agent/ only.");

@@ -1,10 +1,10 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -53,9 +53,13 @@ final class DemoCluster implements DemoNodes {
             NodeProcess joining = node(i);
             nodes.add(joining);
             joining.addFlags(ADDRESS);
-joining.set("HEDGEROW_JOIN", first.url());
-joining.set("HEDGEROW_JOIN_TOKEN", member.cluster().createToken().token());
-            starting.add(Task.start(environment.threads(), "demo-node-" + i, () -> joining.startReady(DemoNodes.PATIENCE)));
+            joining.set("HEDGEROW_JOIN", first.url());
+            joining.set("HEDGEROW_JOIN_TOKEN", member.cluster().createToken().token());
+            starting.add(
+                    Task.start(
+                            environment.threads(),
+                            "demo-node-" + i,
+                            () -> joining.startReady(DemoNodes.PATIENCE)));
         }
         starting.forEach(Task::await);
         demoOutput.line("Three nodes form a cluster after %s:".formatted(demoOutput.since(begun)));

@@ -1,12 +1,12 @@
 package dev.hedgerow.cli.demo;
 
-import java.time.Duration;
 import dev.hedgerow.client.HedgerowClient;
+import java.time.Duration;
 
 /** The nodes of the demo, and the steps that end one of them. */
 interface DemoNodes {
-/** How long clients of the demo retry a lost request. */
-Duration PATIENCE = Duration.ofSeconds(30);
+    /** How long clients of the demo retry a lost request. */
+    Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Starts the nodes, and prints where they are. */
     HedgerowClient start();

@@ -3,9 +3,11 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Volume.Placement;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.Row;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.StepProgress;
@@ -14,8 +16,6 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -54,8 +54,7 @@ final class DemoScript {
     void run() {
         demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
         demoOutput.step("Load airports and routes as one commit", this::load);
-        demoOutput.step(
-                "Read it into memory for Cypher, as a durable operation", this::warm);
+        demoOutput.step("Read it into memory for Cypher, as a durable operation", this::warm);
         demoOutput.step("Ask Cypher", this::ask);
         nodes.playHalfway(GRAPH);
         demoOutput.step(
@@ -169,7 +168,9 @@ final class DemoScript {
                                                 WHERE b.iata <> $from
                                                 RETURN DISTINCT b.iata AS iata, b.name AS name, b.state AS state
                                                 ORDER BY iata\
-                                                """).parameters(Map.of("from", "ABE")).build()),
+                                                """)
+                                        .parameters(Map.of("from", "ABE"))
+                                        .build()),
                 4);
         demoOutput.line("A shortest path from ABE to Barrow, in the north of Alaska:");
         demoOutput.answer(
@@ -178,7 +179,9 @@ final class DemoScript {
                                                 """
                                                 MATCH p = shortestPath((a:Airport {iata: $from})-[:Route*1..6]->(b:Airport {iata: $to}))
                                                 RETURN length(p) AS hops, p AS path\
-                                                """).parameters(Map.of("from", "ABE", "to", "BRW")).build()),
+                                                """)
+                                        .parameters(Map.of("from", "ABE", "to", "BRW"))
+                                        .build()),
                 1);
     }
 
@@ -216,7 +219,9 @@ final class DemoScript {
                                                 MATCH (a:Airport) OPTIONAL MATCH (:Airport {iata: 'ABE'})-[r:Route]->(b:Airport {iata: 'SFO'})
                                                 WITH count(DISTINCT a.iata) AS airports, max(r.flights) AS abe_to_sfo
                                                 RETURN airports, abe_to_sfo\
-                                                """).minCommit(merged.commit()).build());
+                                                """)
+                                        .minCommit(merged.commit())
+                                        .build());
         demoOutput.line(
                 "merged as %s; Cypher saw it %s later:"
                         .formatted(merged.commit(), demoOutput.since(begun)));

@@ -1,13 +1,13 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.api.Row;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -97,7 +97,9 @@ final class FailoverSteps {
         Object value =
                 graph.query(
                                 Query.builder(
-                                                "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'}) RETURN r.flights").at(BRANCH).build())
+                                                "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'}) RETURN r.flights")
+                                        .at(BRANCH)
+                                        .build())
                         .rows()
                         .getFirst()
                         .getFirst();

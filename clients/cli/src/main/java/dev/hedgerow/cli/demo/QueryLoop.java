@@ -1,9 +1,9 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Threads;
 import java.util.Set;
 import java.util.TreeSet;

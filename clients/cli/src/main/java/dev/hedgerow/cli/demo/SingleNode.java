@@ -1,11 +1,11 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.api.Query;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -60,7 +60,9 @@ final class SingleNode implements DemoNodes {
         demoOutput.answer(
                 node.graph(name)
                         .query(
-                                Query.builder("MATCH (a:Airport) RETURN count(*) AS airports").minCommit(before.commit()).build()),
+                                Query.builder("MATCH (a:Airport) RETURN count(*) AS airports")
+                                        .minCommit(before.commit())
+                                        .build()),
                 1);
         if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
             throw HedgerowException.of(

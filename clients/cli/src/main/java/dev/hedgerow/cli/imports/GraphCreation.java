@@ -1,12 +1,12 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.schema.Schema;

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.Schema.Plan;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
@@ -118,7 +119,11 @@ final class GraphUpdate {
     }
 
     private ChangeSchema request(String text, String on) {
-        return new ChangeSchema(text, Optional.of(on), Optional.of(context.schemaFile().toString()), Optional.empty());
+        return new ChangeSchema(
+                text,
+                Optional.of(on),
+                Optional.of(context.schemaFile().toString()),
+                Optional.empty());
     }
 
     /** What a load would change; with another schema, on a branch that is deleted again. */

@@ -47,7 +47,7 @@ public final class CurrentGraph {
     public void use(Optional<GraphAddress> view) {
         String prefix = node.get() + " ";
         var lines = new ArrayList<String>(lines());
-        lines.removeIf(line -> line.startsWith(prefix) );
+        lines.removeIf(line -> line.startsWith(prefix));
         view.ifPresent(set -> lines.add(prefix + set.address()));
         try {
             Files.createDirectories(file().resolveSibling(""));

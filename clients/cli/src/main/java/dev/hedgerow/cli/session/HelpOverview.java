@@ -25,8 +25,7 @@ public final class HelpOverview {
                 "Graphs", List.of("graph", "schema", "branch", "review", "log", "diff", "history"));
         sections.put("Rows", List.of("load", "mutate", "update", "export", "node", "find"));
         sections.put(
-                "Cypher",
-                List.of("query", "shell", "queries", "release", "freshness", "warm"));
+                "Cypher", List.of("query", "shell", "queries", "release", "freshness", "warm"));
         sections.put("Agents", List.of("mcp"));
         sections.put("Tables", List.of("table", "key"));
         sections.put("Machines", List.of("operation", "instance", "volume", "placement"));

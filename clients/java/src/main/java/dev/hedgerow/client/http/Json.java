@@ -1,12 +1,12 @@
 package dev.hedgerow.client.http;
 
-import tools.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,13 +24,14 @@ public final class Json {
                     .withConfigOverride(String.class, o -> o.setNullHandling(EMPTY))
                     .withConfigOverride(List.class, o -> o.setNullHandling(EMPTY))
                     .withConfigOverride(Map.class, o -> o.setNullHandling(EMPTY))
-                    .changeDefaultPropertyInclusion(i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))
-.build();
+                    .changeDefaultPropertyInclusion(
+                            i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+                    .build();
 
     private Json() {}
 
-/** The JSON objects of records or maps. */
-public static List<Map<String, @Nullable Object>> objects(List<?> values) {
-return MAPPER.convertValue(values, new TypeReference<>() {});
-}
+    /** The JSON objects of records or maps. */
+    public static List<Map<String, @Nullable Object>> objects(List<?> values) {
+        return MAPPER.convertValue(values, new TypeReference<>() {});
+    }
 }

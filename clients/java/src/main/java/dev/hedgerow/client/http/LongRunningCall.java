@@ -1,7 +1,7 @@
 package dev.hedgerow.client.http;
 
-import dev.hedgerow.api.Problem;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Problem;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import java.io.EOFException;

@@ -188,7 +188,6 @@ public final class Keys {
         return below(TENANT_OPEN, tenant);
     }
 
-
     /**
      * The operation id at the end of a key of the queue, a timer, a lease, a target queue or a
      * child.

@@ -101,8 +101,7 @@ public final class OperationQueries {
         return new Page<>(found, Optional.of(cursor.apply(rest.to())));
     }
 
-
-        public static List<Operation> oldest(Reader reader, Optional<OperationId> after, int limit) {
+    public static List<Operation> oldest(Reader reader, Optional<OperationId> after, int limit) {
         KeyRange range = Keys.records();
         KeyRange rest = after.map(id -> range.after(Keys.record(id))).orElse(range);
         return reader.scan(rest, limit, Direction.ASCENDING).stream()

@@ -1,7 +1,5 @@
 package dev.hedgerow.files.parquet;
 
-import java.lang.System.Logger.Level;
-import dev.hedgerow.kernel.LogLevels;
 import dev.hardwood.InputFile;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
@@ -12,8 +10,10 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LogLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of a Parquet file; see {@link dev.hedgerow.files.Parquet}. */
 public final class ParquetSource implements RowSource {
     static {
-// at INFO, Hardwood prints which CPU instructions it uses
-LogLevels.set("dev.hardwood", Level.WARNING);
+        // at INFO, Hardwood prints which CPU instructions it uses
+        LogLevels.set("dev.hardwood", Level.WARNING);
     }
 
     private final Path file;

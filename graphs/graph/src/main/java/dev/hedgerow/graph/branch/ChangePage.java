@@ -64,8 +64,7 @@ public final class ChangePage {
     }
 
     private static Key position(Ref ref) {
-        return Key.wrap(
-                Tuple.of(ref instanceof EdgeRef, ref.type(), ref.tuple()).encode());
+        return Key.wrap(Tuple.of(ref instanceof EdgeRef, ref.type(), ref.tuple()).encode());
     }
 
     /** Whether there are changes after the page. */

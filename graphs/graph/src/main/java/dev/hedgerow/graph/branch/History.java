@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.branch;
 
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;
@@ -10,6 +9,7 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;

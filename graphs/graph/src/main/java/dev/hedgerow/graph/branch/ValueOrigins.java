@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.branch;
 
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -136,9 +136,7 @@ public final class ValueOrigins implements AutoCloseable {
                 if (entry.isPresent()) {
                     return entry.map(found ->
                             new Version(
-                                    Layer.isRow(found)
-                                            ? rows.values(ref, found.value())
-                                            : null,
+                                    Layer.isRow(found) ? rows.values(ref, found.value()) : null,
                                     Optional.of(found.stamp())));
                 }
             }

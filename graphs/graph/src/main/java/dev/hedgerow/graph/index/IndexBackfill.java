@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.index;
 
-import java.util.function.LongConsumer;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Adds existing rows to new indexes. Writers maintain an index from the commit that creates it.
@@ -140,7 +140,6 @@ public final class IndexBackfill {
         KeyRange all = space.rows(type);
         return last.map(ref -> all.after(space.row(ref))).orElse(all);
     }
-
 
     /** Removes the branch's own index entries of deleted rules. Can be repeated. */
     public void clear(String branch, List<SchemaMigrationResult.Dropped> dropped) {

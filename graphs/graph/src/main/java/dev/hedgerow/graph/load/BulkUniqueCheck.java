@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -84,8 +84,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
     }
 
     private void add(LoadedRow row, Ref ref, Tuple values, boolean takes) {
-        var valueClaim =
-                new ValueClaim(ref.type(), values, takes, ref.tuple(), row.place());
+        var valueClaim = new ValueClaim(ref.type(), values, takes, ref.tuple(), row.place());
         sorter.add(valueClaim.key(), valueClaim.value());
     }
 

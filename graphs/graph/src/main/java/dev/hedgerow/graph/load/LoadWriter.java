@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRows.Found;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,10 +32,11 @@ public final class LoadedRow {
     private static final int PART = 4;
     private static final int GOES = 8;
     private static final int VERSION = 16;
-    /** The place of a row that comes from a merge, in violations. */
-public static final String MERGE_PLACE = "merge";
 
-private static final byte[] MERGE = MERGE_PLACE.getBytes(StandardCharsets.UTF_8);
+    /** The place of a row that comes from a merge, in violations. */
+    public static final String MERGE_PLACE = "merge";
+
+    private static final byte[] MERGE = MERGE_PLACE.getBytes(StandardCharsets.UTF_8);
 
     private final LoadedType type;
     private final byte[] key;
@@ -51,10 +52,11 @@ private static final byte[] MERGE = MERGE_PLACE.getBytes(StandardCharsets.UTF_8)
         return switch (ref) {
             case NodeRef node -> Tuple.of(LoadedType.NODE, node.type()).with(node.key()).encode();
             case EdgeRef edge ->
-                    Tuple.of(LoadedType.EDGE, edge.type(), edge.from(), edge.to()).with(edge.key()).encode();
+                    Tuple.of(LoadedType.EDGE, edge.type(), edge.from(), edge.to())
+                            .with(edge.key())
+                            .encode();
         };
     }
-
 
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
     static byte[] value(TypedRow typed, TypeRowCodec type) {

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;

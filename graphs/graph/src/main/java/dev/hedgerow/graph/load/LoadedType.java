@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 
@@ -60,7 +60,6 @@ public final class LoadedType {
         return PeekingCursor.begins(sortedKey, head);
     }
 
-
     void count(Change.Kind kind) {
         counts = counts.plus(kind);
     }
@@ -68,7 +67,6 @@ public final class LoadedType {
     Counts.OfType counts() {
         return counts;
     }
-
 
     /** The prefix of the keys of the type's rows. */
     private static byte[] head(EntityType type) {
@@ -80,8 +78,7 @@ public final class LoadedType {
         return Tuple.of(kind, type.number()).encode();
     }
 
-
     SortedLookup lookup() {
- return lookup;
- }
+        return lookup;
+    }
 }

@@ -301,8 +301,7 @@ public final class Loader {
     private static Optional<WriteOutcome> refusal(
             LoadWriter writer, BranchOverlay branchOverlay, LoadViolations violations) {
         if (!writer.outdated().isEmpty()) {
-            return Optional.of(
-                    new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
+            return Optional.of(new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
         }
         return violations.isEmpty() ? Optional.empty() : Optional.of(violations.rejected());
     }

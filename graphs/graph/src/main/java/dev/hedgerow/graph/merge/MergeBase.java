@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
@@ -11,6 +10,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchRecord.Ancestor;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;

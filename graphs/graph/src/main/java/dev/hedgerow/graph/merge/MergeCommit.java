@@ -1,21 +1,22 @@
 package dev.hedgerow.graph.merge;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.Optional;
-import dev.hedgerow.store.TransactionOptions;
-import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Store.Outcome;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.MergePolicy;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.graph.storage.IdempotencyRecord;
-import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.CommitCodec;
-import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.MergePolicy;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Store.Outcome;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /**
  * The transaction that ends a merge or a restore, in memory or in bulk: its preconditions, its log
  * entry and its idempotency receipt.

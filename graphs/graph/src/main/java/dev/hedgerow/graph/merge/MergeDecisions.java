@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.LoadedTypes;

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.BulkUniqueCheck;
 import dev.hedgerow.graph.load.EndpointCheck;
@@ -196,7 +196,8 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(from, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
+                    check.counted(
+                            from, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
                 }
             }
             check.finish();
@@ -270,7 +271,8 @@ final class MergeWriter implements AutoCloseable {
         }
 
         private void refuse(EdgeRef edge, boolean source) {
-            violations.accept(Constraints.endMissing(LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
+            violations.accept(
+                    Constraints.endMissing(LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
         }
     }
 
@@ -302,7 +304,8 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(to, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
+                    check.counted(
+                            to, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
                 }
             }
             check.finish();

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.MergeConflict;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -55,7 +55,6 @@ public final class Merger {
         this.graphContext = graphContext;
         this.large = new BulkMerge(graphContext);
     }
-
 
     public MergePreview preview(MergeRequest request, MergePreview.Page listing) {
         try {
@@ -171,9 +170,6 @@ public final class Merger {
         }
     }
 
-
-
-
     private Counts merge(Transaction tx, MergeRequest request) {
         var attempt =
                 new Attempt(
@@ -198,8 +194,6 @@ public final class Merger {
         }
         return attempt.write();
     }
-
-
 
     /** The target branch as a transaction reads it. */
     private record Target(BranchRecord branch, BranchOverlay rows, CommitTimestamp at) {

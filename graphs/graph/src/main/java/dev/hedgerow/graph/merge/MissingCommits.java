@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
 

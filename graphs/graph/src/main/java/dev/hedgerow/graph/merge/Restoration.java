@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadPreview;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
@@ -137,7 +137,6 @@ public final class Restoration {
                     throw new IllegalStateException("a restore has no conflicts: " + conflicts);
         };
     }
-
 
     /** One run of the transaction's function. */
     private final class Attempt {

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.merge;
 
-import java.util.Optional;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -84,11 +84,9 @@ final class RestoreInputs extends MergeInputs {
         return head(request, branch);
     }
 
-
     /** The log entry of the restore. */
     static CommitCodec.Head head(MergeRequest request, BranchRecord branch) {
         return new CommitCodec.Head(
                 request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
     }
-
 }

@@ -51,7 +51,6 @@ final class ThreeWayMerge {
         this.listing = listing;
     }
 
-
     /**
      * A conflict with its row.
      *

@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -27,7 +27,6 @@ public final class BranchOverlay {
     public static final byte[] PRESENT = {1};
 
     private final List<Layer> layers;
-
 
     /** The layers, topmost first. */
     public BranchOverlay(List<Layer> layers) {
@@ -101,7 +100,6 @@ public final class BranchOverlay {
     public Iterable<Entry> scan(Function<BranchKeys, KeyRange> range) {
         return scan(range, Reader.PAGE);
     }
-
 
     /** The newest commit that this state contains. */
     public CommitTimestamp head() {

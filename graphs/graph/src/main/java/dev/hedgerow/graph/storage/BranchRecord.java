@@ -113,7 +113,7 @@ public record BranchRecord(
                 value.string(2),
                 value.stamp(3),
                 ancestors,
-                 value.bool(5));
+                value.bool(5));
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND. */

@@ -114,9 +114,7 @@ public final class CommitCodec {
                 Math.toIntExact(value.number(3)));
     }
 
-    /**
-     * Whether the commit is a merge that can have kept a row.
-     */
+    /** Whether the commit is a merge that can have kept a row. */
     public static boolean isSettled(Entry entry) {
         return entry.tuple().bool(6);
     }
@@ -211,7 +209,6 @@ public final class CommitCodec {
                 && a.ref().type() == b.ref().type()
                 && a.ref() instanceof NodeRef == b.ref() instanceof NodeRef;
     }
-
 
     private static String letter(Change.Kind kind) {
         return switch (kind) {

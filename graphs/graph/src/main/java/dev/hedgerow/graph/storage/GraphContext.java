@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Store;

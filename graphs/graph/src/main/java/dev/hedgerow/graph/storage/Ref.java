@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Tuple;
 
 /** A reference to a node or edge by the number of its type, as keys contain it. */

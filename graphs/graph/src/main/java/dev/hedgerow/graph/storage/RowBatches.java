@@ -30,8 +30,8 @@ public final class RowBatches implements EntryBatches {
     public static List<KeyRange> ranges(BranchOverlay branchOverlay, EntityType type) {
         KeyRange rows = branchOverlay.space().rows(type);
         return branchOverlay.hasAncestors()
-                        ? List.of(rows)
-                        : newest(branchOverlay).split(rows, MANY_BYTES);
+                ? List.of(rows)
+                : newest(branchOverlay).split(rows, MANY_BYTES);
     }
 
     /** The stored rows. On a branch with ancestors, the visible rows. */

@@ -123,7 +123,6 @@ public final class Committer {
         return BranchOverlay.snapshot(graphContext.id(), branch, tx);
     }
 
-
     private void checkHead(
             Transaction tx,
             BranchRecord branch,

@@ -81,8 +81,7 @@ public final class ReadCheck {
                             return changed.isEmpty();
                         });
         if (!changed.isEmpty()) {
-            throw new WriteRejected(
-                    new WriteOutcome.Conflict(now.head(), List.copyOf(changed)));
+            throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.copyOf(changed)));
         }
     }
 

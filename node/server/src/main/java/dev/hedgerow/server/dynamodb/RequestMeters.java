@@ -1,9 +1,9 @@
 package dev.hedgerow.server.dynamodb;
 
-import java.lang.System.Logger.Level;
 import dev.hedgerow.dynamodb.Observer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -43,11 +43,15 @@ final class RequestMeters implements Observer {
             String request, String operation, int status, String error, Duration took) {
         timers.computeIfAbsent(new Kind(operation, status, error), this::timer).record(took);
         if (status >= OURS) {
-            LOG.log(Level.WARNING, LINE.formatted(operation, status, error, took.toMillis(), request));
+            LOG.log(
+                    Level.WARNING,
+                    LINE.formatted(operation, status, error, took.toMillis(), request));
         } else if (took.compareTo(SLOW) > 0) {
             LOG.log(Level.INFO, LINE.formatted(operation, status, error, took.toMillis(), request));
         } else if (LOG.isLoggable(Level.DEBUG)) {
-            LOG.log(Level.DEBUG, LINE.formatted(operation, status, error, took.toMillis(), request));
+            LOG.log(
+                    Level.DEBUG,
+                    LINE.formatted(operation, status, error, took.toMillis(), request));
         }
     }
 

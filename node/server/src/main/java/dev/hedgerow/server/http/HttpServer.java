@@ -1,6 +1,5 @@
 package dev.hedgerow.server.http;
 
-import java.lang.System.Logger.Level;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -11,6 +10,7 @@ import dev.hedgerow.server.http.limit.ConnectionTracker;
 import dev.hedgerow.server.http.limit.Limits;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -204,7 +204,10 @@ public final class HttpServer implements AutoCloseable {
     public void close() {
         int left = admissionControl.drain(limits.timeouts().grace());
         if (left > 0) {
-            LOG.log(Level.WARNING, "%s requests did not finish within %s and are broken off".formatted(left, limits.timeouts().grace()));
+            LOG.log(
+                    Level.WARNING,
+                    "%s requests did not finish within %s and are broken off"
+                            .formatted(left, limits.timeouts().grace()));
         }
         stop();
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.server.http;
 
-import java.lang.System.Logger.Level;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -13,6 +12,7 @@ import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -231,11 +231,17 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private void log(Request request, int status, Outcome outcome, Duration took) {
         String end = outcome.disconnected ? " (reader gone)" : "";
         if (status == 500) {
-            LOG.log(Level.WARNING, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+            LOG.log(
+                    Level.WARNING,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
         } else if (took.compareTo(SLOW) > 0) {
-            LOG.log(Level.INFO, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+            LOG.log(
+                    Level.INFO,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
         } else if (LOG.isLoggable(Level.DEBUG)) {
-            LOG.log(Level.DEBUG, "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+            LOG.log(
+                    Level.DEBUG,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
         }
     }
 

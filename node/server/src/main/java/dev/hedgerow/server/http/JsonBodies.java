@@ -62,18 +62,18 @@ public final class JsonBodies {
                         // else each line of a result would be a chunk and a system call
                         .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
                         .addMixIn(Violation.class, OptionalFix.class)
-.changeDefaultPropertyInclusion(
+                        .changeDefaultPropertyInclusion(
                                 i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))
                         .build();
     }
 
     /** Leaves an empty {@link Violation#fix} out; kernel does not know Jackson. */
-interface OptionalFix {
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
-String fix();
-}
+    interface OptionalFix {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String fix();
+    }
 
-/** Does not convert numbers to texts. */
+    /** Does not convert numbers to texts. */
     private static void onlyTexts(MutableCoercionConfig texts) {
         texts.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
         texts.setCoercion(CoercionInputShape.Float, CoercionAction.Fail);

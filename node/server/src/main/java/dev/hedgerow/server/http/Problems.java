@@ -26,8 +26,6 @@ public final class Problems {
         };
     }
 
-
-
     /** The document without a response, for a line or an event. */
     public static Problem document(HedgerowException exception) {
         Failure failure = exception.failure();
@@ -36,7 +34,15 @@ public final class Problems {
                 context.remove("conflicts") instanceof List<?> listed
                         ? listed.stream().map(History.Conflict.class::cast).toList()
                         : List.of();
-        return new Problem(Problem.typeOf(failure), failure.sentence(), status(failure), String.valueOf(exception.getMessage()), failure.code(), context, exception.violations(), conflicts);
+        return new Problem(
+                Problem.typeOf(failure),
+                failure.sentence(),
+                status(failure),
+                String.valueOf(exception.getMessage()),
+                failure.code(),
+                context,
+                exception.violations(),
+                conflicts);
     }
 
     /** The HTTP status of a failure. Its kind decides, with a few exceptions. */

@@ -1,7 +1,5 @@
 package dev.hedgerow.server.node;
 
-import dev.hedgerow.graph.LoadRequest;
-import java.lang.System.Logger.Level;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.dynamodb.Tables;
@@ -15,6 +13,7 @@ import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.HedgerowException;
@@ -30,6 +29,7 @@ import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,18 +80,15 @@ public final class Node implements AutoCloseable {
         var operations = new Operations(store, environment);
         var graphs =
                 new Graphs(
-                        store, environment, LoadRequest.Limits.in(configuration.data().resolve("uploads")));
+                        store,
+                        environment,
+                        LoadRequest.Limits.in(configuration.data().resolve("uploads")));
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         var queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
         queries.dropDeletedGraphs();
-        tables =
-                new Tables(
-                        store,
-                        operations,
-                        
-                        environment,
-                        RegistryTables.of(fleet, operations));
+        tables = new Tables(store, operations, environment, RegistryTables.of(fleet, operations));
+
         useCases =
                 new UseCases(
                         new ServiceDependencies(

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Backup.CreateBackup;
 import dev.hedgerow.api.Backup;
+import dev.hedgerow.api.Backup.CreateBackup;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -21,7 +21,6 @@ final class BackupRoute {
     List<Route> routes() {
         return List.of(Route.post("/v1/backup", this::backup));
     }
-
 
     private Reply backup(Call call) {
         Principal principal =

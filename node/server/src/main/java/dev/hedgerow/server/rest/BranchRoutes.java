@@ -1,9 +1,9 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.History.Restore;
+import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.ChangeBranch;
 import dev.hedgerow.api.History.CreateBranch;
-import dev.hedgerow.api.History;
+import dev.hedgerow.api.History.Restore;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;
@@ -39,9 +39,6 @@ final class BranchRoutes {
                 Route.get("/v1/graphs/{graph}/commits", this::commits),
                 Route.post("/v1/graphs/{graph}/restore", this::restore));
     }
-
-
-
 
     private BranchUseCases branches() {
         return restContext.useCases().branches();

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Cluster.ChangeLeader;
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.Cluster.ChangeLeader;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinRequest;
@@ -44,7 +44,6 @@ final class ClusterRoutes {
                 Route.delete("/v1/cluster/members/{node}", this::remove),
                 Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
     }
-
 
     private ClusterUseCases cluster() {
         return restContext.useCases().cluster();

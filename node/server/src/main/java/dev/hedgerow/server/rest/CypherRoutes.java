@@ -1,8 +1,8 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.QueryResult.QueryLine;
-import dev.hedgerow.api.Query.CheckQuery;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Query.CheckQuery;
+import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.api.RunningQueries;
 import dev.hedgerow.api.SlowQueries;
 import dev.hedgerow.query.QueryParameters;
@@ -47,8 +47,6 @@ final class CypherRoutes {
                 Route.get("/v1/queries/slow", this::slow),
                 Route.delete("/v1/queries/{id}", this::cancel));
     }
-
-
 
     private Reply check(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());

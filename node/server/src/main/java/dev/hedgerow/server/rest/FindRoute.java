@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.FindResult.FindRequest;
 import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.FindResult.FindRequest;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.server.http.Call;
@@ -30,7 +30,6 @@ final class FindRoute {
     List<Route> routes() {
         return List.of(Route.post("/v1/graphs/{graph}/find", this::find));
     }
-
 
     private Reply find(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("numbers"));

@@ -1,8 +1,8 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Instance;
-import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.Volume;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;

@@ -1,13 +1,13 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Comparison.ConflictChoice;
+import dev.hedgerow.api.Comparison;
+import dev.hedgerow.api.Comparison.Compare;
 import dev.hedgerow.api.Comparison.CompareMerge;
 import dev.hedgerow.api.Comparison.CompareTarget;
-import dev.hedgerow.api.Comparison.Compare;
-import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
-import dev.hedgerow.api.Comparison;
+import dev.hedgerow.api.Comparison.ConflictChoice;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
@@ -54,11 +54,6 @@ final class GraphQueryRoutes {
                 Route.delete("/v1/graphs/{graph}/queries/{name}", this::delete),
                 Route.post("/v1/graphs/{graph}/compare", this::compare));
     }
-
-
-
-
-
 
     private GraphQueryUseCases queries() {
         return restContext.useCases().graphQueries();

@@ -1,9 +1,9 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Graph.RenameGraph;
-import dev.hedgerow.api.Graph.CreateGraph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Graph.CreateGraph;
+import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -32,8 +32,6 @@ final class GraphRoutes {
                 Route.delete("/v1/graphs/{graph}", this::delete),
                 Route.post("/v1/graphs/{graph}/rename", this::rename));
     }
-
-
 
     private Reply list(Call call) {
         Principal principal =

@@ -1,12 +1,11 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Import.ImportEnded;
-import dev.hedgerow.server.rest.view.ImportProposal;
-import dev.hedgerow.api.Import.LoadedImport;
-import dev.hedgerow.api.Import.LoadImport;
 import dev.hedgerow.api.Import.FileChoice;
 import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.api.Import.ImportEnded;
 import dev.hedgerow.api.Import.ImportFile;
+import dev.hedgerow.api.Import.LoadImport;
+import dev.hedgerow.api.Import.LoadedImport;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
@@ -29,6 +28,7 @@ import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.imports.ImportFolder;
 import dev.hedgerow.server.imports.ImportFolders;
 import dev.hedgerow.server.imports.ImportLoad;
+import dev.hedgerow.server.rest.view.ImportProposal;
 import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
@@ -75,13 +75,6 @@ final class ImportRoutes {
                 Route.delete("/v1/imports/{import}", this::end));
     }
 
-
-
-
-
-
-
-
     private Principal caller(Call call) {
         return restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, ACTION);
     }
@@ -125,8 +118,14 @@ final class ImportRoutes {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         var options =
                 new ImportOptions(
-                        body.repeated().map(Enum::name).map(RepeatedKeys::valueOf).orElse(RepeatedKeys.LAST),
-                        body.missing().map(Enum::name).map(MissingNodes::valueOf).orElse(MissingNodes.CREATE),
+                        body.repeated()
+                                .map(Enum::name)
+                                .map(RepeatedKeys::valueOf)
+                                .orElse(RepeatedKeys.LAST),
+                        body.missing()
+                                .map(Enum::name)
+                                .map(MissingNodes::valueOf)
+                                .orElse(MissingNodes.CREATE),
                         false,
                         Optional.empty());
         Map<String, InputFile> inputs = new LinkedHashMap<>();

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.AccessKey.CreateKey;
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.AccessKey.CreateKey;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -28,7 +28,6 @@ final class KeyRoutes {
                 Route.post("/v1/keys", this::create),
                 Route.delete("/v1/keys/{key}", this::revoke));
     }
-
 
     private KeyUseCases keys() {
         return restContext.useCases().keys();

@@ -37,7 +37,6 @@ final class LockRoutes {
         return call.header("X-Materialization-Lock-Token").filter(text -> !text.isBlank());
     }
 
-
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
         return Reply.ok(view(principal, RestContext.graph(call), Optional.empty()));

@@ -1,8 +1,8 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.Merge;
 import dev.hedgerow.api.History.PreviewMerge;
-import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.graph.Counts;
@@ -46,9 +46,6 @@ final class MergeRoutes {
                 Route.post("/v1/graphs/{graph}/merge", this::merge),
                 Route.post("/v1/graphs/{graph}/merge/preview", this::preview));
     }
-
-
-
 
     private Reply preview(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());

@@ -31,7 +31,6 @@ final class ReleaseRoutes {
                 Route.post("/v1/graphs/{graph}/warm", this::warm));
     }
 
-
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("branch"));
         String branch = RestContext.branch(call.query("branch"));

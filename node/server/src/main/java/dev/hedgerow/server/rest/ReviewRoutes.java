@@ -1,13 +1,13 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Review.MergeReview;
-import dev.hedgerow.api.Review.CloseReview;
-import dev.hedgerow.api.Review.ReturnReview;
-import dev.hedgerow.api.Review.DecideConflict;
-import dev.hedgerow.api.Review.DecideReview;
-import dev.hedgerow.api.Review.OpenReview;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Review.CloseReview;
+import dev.hedgerow.api.Review.DecideConflict;
+import dev.hedgerow.api.Review.DecideReview;
+import dev.hedgerow.api.Review.MergeReview;
+import dev.hedgerow.api.Review.OpenReview;
+import dev.hedgerow.api.Review.ReturnReview;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.server.http.Call;
@@ -50,12 +50,6 @@ final class ReviewRoutes {
                 Route.post(REVIEW + "/undo", this::undo),
                 Route.post(REVIEW + "/close", this::close));
     }
-
-
-
-
-
-
 
     private ReviewUseCases reviews() {
         return restContext.useCases().reviews();

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Row.Mutate;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Row.Mutate;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
@@ -55,7 +55,6 @@ final class RowRoutes {
                 Route.get("/v1/graphs/{graph}/diff", this::diff),
                 Route.get("/v1/graphs/{graph}/feed", this::feed));
     }
-
 
     private Reply mutate(Call call) {
         Principal principal =

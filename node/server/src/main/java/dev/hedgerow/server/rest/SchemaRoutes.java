@@ -1,9 +1,9 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Schema.ChangeGraphs;
-import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.api.Schema.ChangeGraphs;
+import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -36,8 +36,6 @@ final class SchemaRoutes {
                 Route.post("/v1/schema/apply", this::applyToGraphs));
     }
 
-
-
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("at", "counts"));
         var at =
@@ -56,7 +54,7 @@ final class SchemaRoutes {
 
     private static SchemaUseCases.SchemaRequest wanted(Call call) {
         ChangeSchema body = call.body(ChangeSchema.class);
-                return new SchemaUseCases.SchemaRequest(
+        return new SchemaUseCases.SchemaRequest(
                 RestContext.branch(body.on()),
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),

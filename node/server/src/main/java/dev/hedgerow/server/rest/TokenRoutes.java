@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -29,7 +29,6 @@ final class TokenRoutes {
                 Route.get("/v1/tokens/self", this::self),
                 Route.delete("/v1/tokens/{token}", this::revoke));
     }
-
 
     private TokenUseCases tokens() {
         return restContext.useCases().tokens();

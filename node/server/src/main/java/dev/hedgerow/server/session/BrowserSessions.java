@@ -1,7 +1,7 @@
 package dev.hedgerow.server.session;
 
-import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -100,7 +100,6 @@ public final class BrowserSessions {
                 .map(text -> text.substring(start.length()))
                 .findFirst();
     }
-
 
     private Reply begin(Call call) {
         call.allowQueryParameters().chargeTo(calls, "");

@@ -8,5 +8,4 @@ import java.util.List;
 public interface Readiness {
     /** The results of all checks. */
     List<Check> checks();
-
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.status;
 
-import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -56,7 +56,9 @@ public final class StatusRoutes {
         ConsolePages.PATHS.forEach(path -> routes.add(open(path, console::page)));
         routes.add(open("/assets/{version}/{file}", console::file));
         routes.add(open("/openapi.yaml", StatusRoutes::openapi));
-        routes.add(Route.probe("/healthz", call -> Reply.ok(new NodeStatus.Health("alive", List.of()))));
+        routes.add(
+                Route.probe(
+                        "/healthz", call -> Reply.ok(new NodeStatus.Health("alive", List.of()))));
         routes.add(Route.probe("/readyz", this::ready));
         routes.add(open("/metrics", call -> Reply.text(METRICS, meters.scrape())));
         routes.add(open("/v1/version", call -> Reply.ok(version.get())));

@@ -1236,3 +1236,1392 @@ components:
     console: {description: "The console. All of its views are one page.", content: {text/html: {schema: {type: string}}}}
     problem: {description: "The error", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
   schemas:
+    # Generated from the records in node/api: HEDGEROW_GENERATE=1 ./hedgerow test server GeneratedFilesTest
+    AccessKey:
+      description: "An access key for the DynamoDB API."
+      type: object
+      required: [id, name, tables, actions, issuer, createdAt]
+      properties:
+        id: {type: string}
+        secret: {type: string, description: "Only the first response to the request contains it"}
+        name: {type: string}
+        tables: {type: array, items: {type: string}}
+        actions: {type: array, items: {type: string}}
+        issuer: {type: string}
+        createdAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time}
+    AcquireLock:
+      description: "A claim, or its renewal when the request has a token."
+      type: object
+      properties:
+        holder: {type: string, maxLength: 255, description: "Names the activity. The same holder can take the lock again."}
+        leaseMs: {type: integer, minimum: 1, maximum: 3600000, default: 30000}
+      additionalProperties: false
+    Backup:
+      description: "A backup on the node's machine, and the newest transaction in it."
+      type: object
+      required: [folder, commit, at, bytes]
+      properties:
+        folder: {type: string}
+        commit: {type: string, description: "The newest transaction in the backup"}
+        at: {type: string, format: date-time}
+        bytes: {type: integer}
+    Blocker:
+      description: "An operation for which another one waits."
+      type: object
+      required: [id, kind]
+      properties:
+        id: {type: string}
+        kind: {type: string}
+    Branch:
+      description: "A branch and its head. Every branch except the first has its parent and the commit at which it starts."
+      type: object
+      required: [graph, name, commit, protected, ahead, behind, may]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        commit: {type: string, description: "The head of the branch"}
+        parent: {type: string, description: "The parent branch"}
+        createdAt: {type: string, format: date-time}
+        forkedAt: {type: string, description: "The commit of the parent at which the branch starts"}
+        protected: {type: boolean, description: "Whether only merges of reviews change it"}
+        ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 1,000"}
+        behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 1,000"}
+        last: {$ref: "#/components/schemas/Commit", description: "Its newest commit"}
+        may: {type: array, items: {type: string, enum: [write, merge]}, description: "What the caller may do"}
+    BranchPage:
+      description: "A page of branches. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [graph, branches]
+      properties:
+        graph: {type: string}
+        branches: {type: array, items: {$ref: "#/components/schemas/Branch"}}
+        next: {type: string}
+    Capacity:
+      description: "The maximum number of graphs, and the disk and memory of an instance."
+      type: object
+      required: [graphs, bytes, memoryBytes]
+      properties:
+        graphs: {type: integer}
+        bytes: {type: integer}
+        memoryBytes: {type: integer}
+    Change:
+      description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`."
+      type: object
+      required: [op]
+      properties:
+        op: {type: string, enum: [insert, update, delete]}
+        type: {type: string}
+        edge: {type: string}
+        key: {}
+        from: {}
+        to: {}
+        before: {type: object}
+        data: {type: object}
+    ChangeBranch:
+      description: "A request to change a branch."
+      type: object
+      required: [protected]
+      properties:
+        protected: {type: boolean}
+      additionalProperties: false
+    ChangeGraphs:
+      description: "A request to change the schemas of many graphs."
+      type: object
+      required: [graphs, schema]
+      properties:
+        graphs: {type: string, maxLength: 100, examples: ["cust/*"], description: "A pattern of names, in which `*` stands for any characters"}
+        schema: {type: string, description: "The text of a .pg file"}
+        file: {type: string, description: "The file name in error messages"}
+        after: {type: string, description: "For a plan, `next` of the previous page"}
+      additionalProperties: false
+    ChangeLeader:
+      description: "A request to change the leader."
+      type: object
+      required: [node]
+      properties:
+        node: {type: string}
+        group: {type: integer, minimum: 0, default: 0}
+      additionalProperties: false
+    ChangeRelease:
+      description: "A change of a release."
+      type: object
+      required: [action]
+      properties:
+        action: {type: string, enum: [promote, rollback, follow], description: "`promote`, `rollback` or `follow`"}
+        branch: {type: string, description: "`main` when absent"}
+        commit: {type: string, description: "For `promote`; the newest one when absent"}
+      additionalProperties: false
+    ChangeSchema:
+      description: "A request to change a schema."
+      type: object
+      required: [schema]
+      properties:
+        schema: {type: string, description: "The text of a .pg file"}
+        "on": {type: string, description: "A branch. Default: `main`."}
+        file: {type: string, description: "The file name in error messages"}
+        ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
+      additionalProperties: false
+    ChangedRow:
+      description: "A row with the same key and other values in both results."
+      type: object
+      required: [from, to]
+      properties:
+        from: {type: array, items: {}}
+        to: {type: array, items: {}}
+    CheckQuery:
+      description: "A request to check a query without running it."
+      type: object
+      required: [cypher]
+      properties:
+        cypher: {type: string}
+        at: {type: string, description: "A view. Default: `main`."}
+      additionalProperties: false
+    CloseReview:
+      description: "The reason for a review that ends without a merge."
+      type: object
+      properties:
+        reason: {type: string, maxLength: 2000}
+      additionalProperties: false
+    Cluster:
+      description: "A cluster with its members."
+      type: object
+      required: [id, members]
+      properties:
+        id: {type: string}
+        members: {type: array, items: {$ref: "#/components/schemas/Member"}}
+    Column:
+      description: "A column's name and its Cypher type; `ANY` when its values have several."
+      type: object
+      required: [name, type]
+      properties:
+        name: {type: string}
+        type: {type: string}
+    ColumnChoice:
+      description: "Decisions about a column."
+      type: object
+      properties:
+        name: {type: string, description: "The property"}
+        type: {type: string, description: "Its type in the schema language"}
+        edge: {type: string, description: "For a column with references, the type of the relationships"}
+        leftOut: {type: boolean}
+      additionalProperties: false
+    Commit:
+      description: "One commit of a branch."
+      type: object
+      required: [commit, branch, at, actor, message, counts]
+      properties:
+        commit: {type: string}
+        branch: {type: string}
+        mergedFrom: {type: string, description: "The head of the merged branch"}
+        at: {type: string, format: date-time}
+        actor: {type: string}
+        message: {type: string}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+    CommitPage:
+      description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
+      type: object
+      required: [graph, branch, commits]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commits: {type: array, items: {$ref: "#/components/schemas/Commit"}}
+        next: {type: string}
+    Compare:
+      description: "A request to compare the results of queries on two versions."
+      type: object
+      required: [to]
+      properties:
+        queries: {type: array, items: {type: string}, description: "Names of queries of the graph. Default: its checks and watched queries, as `into` has them."}
+        cypher: {type: string, description: "A query, instead of `queries`"}
+        parameters: {type: object, description: "For `cypher`"}
+        from: {type: string, description: "The first version, a view. Default: `into` of the merge, else `main`."}
+        to: {$ref: "#/components/schemas/CompareTarget", description: "The second version: a view, or an object with `merge` or `review`"}
+        limit: {type: integer, minimum: 0, maximum: 1000, default: 100, description: "The maximum number of rows in each list"}
+      additionalProperties: false
+    CompareMerge:
+      description: "A merge that is not made."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string}
+        into: {type: string, description: "Default: `main`"}
+        resolutions: {type: array, items: {$ref: "#/components/schemas/ConflictChoice"}}
+      additionalProperties: false
+    CompareTarget:
+      description: "A view as text, or an object with the result of a merge or review."
+      oneOf: [{type: string}, {type: object, properties: {view: {type: string}, merge: {$ref: "#/components/schemas/CompareMerge"}, review: {type: string, description: "The merge that a review asks for"}}, additionalProperties: false}]
+    Comparison:
+      description: "The results of one query on two versions of a graph: a line of the response."
+      type: object
+      required: [fromCommit, toCommit, columns, fromRows, toRows, counts, added, removed, changed, truncated, ms]
+      properties:
+        query: {type: string, description: "The name of the graph's query"}
+        kind: {type: string, enum: [saved, watched, check], description: "`saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        fromCommit: {type: string, description: "The newest commit of the first version"}
+        toCommit: {type: string, description: "For a merge, the head of `into`"}
+        mergedCommit: {type: string, description: "For a merge, the head of `from`"}
+        columns: {type: array, items: {type: string}}
+        fromRows: {type: integer}
+        toRows: {type: integer}
+        counts: {$ref: "#/components/schemas/Counts", description: "The numbers of added (`inserted`), changed (`updated`) and removed (`deleted`) rows"}
+        added: {type: array, items: {type: array, items: {}}, description: "The first of these rows"}
+        removed: {type: array, items: {type: array, items: {}}, description: "The first of these rows"}
+        changed: {type: array, items: {$ref: "#/components/schemas/ChangedRow"}, description: "Rows that have the same first columns in both results, and other values"}
+        truncated: {type: boolean, description: "Whether a list does not have all rows, or a result has more than 100,000 rows, which are not compared"}
+        ms: {type: number, description: "For both results"}
+        problem: {$ref: "#/components/schemas/Problem", description: "Why the query has no result, as in the response of a failed request"}
+    Conflict:
+      description: "A conflict: both branches changed the same row or property in different ways."
+      type: object
+      required: [id, entity, kind, base, ours, theirs, digest, problem]
+      properties:
+        id: {type: string, description: "The id of the conflict: the row, and the property after a dot"}
+        entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
+        kind: {type: string, examples: [property, deleted-and-changed], description: "The kind of conflict"}
+        property: {type: string}
+        base: {$ref: "#/components/schemas/ConflictSide", description: "The state before both changes"}
+        ours: {$ref: "#/components/schemas/ConflictSide", description: "The branch that gets the merge"}
+        theirs: {$ref: "#/components/schemas/ConflictSide", description: "The merged branch"}
+        digest: {type: string, description: "Of the three values. A decision of a review applies while it stays the same."}
+        problem: {type: string}
+    ConflictChoice:
+      description: "The choice for a conflict."
+      type: object
+      required: [conflict]
+      properties:
+        conflict: {type: string}
+        take: {type: string, enum: [ours, theirs, base]}
+        value: {}
+      additionalProperties: false
+    ConflictSide:
+      description: "One side of a conflict: the state before both changes, the branch that gets the merge (`ours`), or the merged branch (`theirs`). It has the commit that set the value, if that is known, also if a merge brought it to the branch."
+      type: object
+      required: [value]
+      properties:
+        value: {description: "The value, or all properties of a row; null if there is none"}
+        commit: {type: string}
+        actor: {type: string}
+        at: {type: string, format: date-time}
+        message: {type: string}
+    Counts:
+      description: "The numbers of inserted, updated and deleted rows of one type."
+      type: object
+      required: [inserted, updated, deleted]
+      properties:
+        inserted: {type: integer}
+        updated: {type: integer}
+        deleted: {type: integer}
+    CreateBackup:
+      description: "A request to create a backup."
+      type: object
+      required: [folder]
+      properties:
+        folder: {type: string, description: "An absolute path that does not exist yet"}
+      additionalProperties: false
+    CreateBranch:
+      description: "A request to create a branch."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
+        from: {type: string, description: "A view. Default: `main`."}
+      additionalProperties: false
+    CreateGraph:
+      description: "A request to create a graph."
+      type: object
+      required: [name, schema]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
+        schema: {type: string, description: "The text of a .pg file"}
+        file: {type: string, description: "The file name in error messages. Default: the name with `.pg`."}
+      additionalProperties: false
+    CreateKey:
+      description: "A request to create a key."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 64, pattern: "^[A-Za-z0-9_+=,.@-]+$", description: "The holder of the key"}
+        tables: {type: array, items: {type: string}, maxItems: 100, description: "Names of tables, or prefixes followed by `*`. Default: all tables. An empty list means none."}
+        actions: {type: array, items: {type: string}, maxItems: 100, description: "Actions of DynamoDB, or `read`, `write` and `admin`. Default: `read`. An empty list means none."}
+        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
+      additionalProperties: false
+    CreateToken:
+      description: "A request to create a token."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128, description: "The actor of commits and operations"}
+        right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
+        graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none."}
+        branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none."}
+        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
+      additionalProperties: false
+    DecideConflict:
+      description: "A decision about a conflict; `take: none` withdraws it."
+      type: object
+      required: [conflict, digest]
+      properties:
+        conflict: {type: string, description: "The id of the conflict"}
+        digest: {type: string, description: "That of the conflict as you saw it"}
+        take: {type: string, enum: [ours, theirs, base, none], description: "`none` withdraws the decision"}
+        value: {description: "A value, instead of `take`"}
+      additionalProperties: false
+    DecideReview:
+      description: "Decisions about conflicts."
+      type: object
+      required: [resolutions]
+      properties:
+        resolutions: {type: array, items: {$ref: "#/components/schemas/DecideConflict"}}
+      additionalProperties: false
+    Decision:
+      description: "A decision about a conflict."
+      type: object
+      required: [take, actor, at]
+      properties:
+        take: {type: string, enum: [ours, theirs, base, value], description: "`ours`, `theirs`, `base` or `value`"}
+        value: {description: "The value instead of a side"}
+        actor: {type: string}
+        at: {type: string, format: date-time}
+    Delta:
+      description: "One commit of a feed, with its changed rows."
+      type: object
+      required: [commit, at, actor, message, changes]
+      properties:
+        commit: {type: string}
+        at: {type: string, format: date-time}
+        actor: {type: string}
+        message: {type: string}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
+    Diff:
+      description: "The difference between two views."
+      type: object
+      required: [graph, from, to, counts, counted, changes, truncated]
+      properties:
+        graph: {type: string}
+        from: {type: string}
+        to: {type: string}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        counted: {type: boolean, description: "Whether `counts` is complete. It is not if more than 250,000 rows differ."}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Nodes before edges, ordered by type and key"}
+        truncated: {type: boolean, description: "Whether there are more changes after this page"}
+        next: {type: string, description: "The `after` of the next page; absent on the last one"}
+    EdgeType:
+      description: "An edge type between two node types."
+      type: object
+      required: [name, key, properties, from, to]
+      properties:
+        name: {type: string}
+        key: {type: array, items: {type: string}}
+        properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
+        description: {type: string}
+        from: {type: string}
+        to: {type: string}
+    Feed:
+      description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
+      type: object
+      required: [graph, branch, commits, next]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commits: {type: array, items: {$ref: "#/components/schemas/Delta"}}
+        next: {type: string, description: "The `after` of the next request"}
+    FileChoice:
+      description: "Decisions about a file."
+      type: object
+      properties:
+        type: {type: string, description: "The type of the rows"}
+        node: {type: boolean, description: "Whether the rows are nodes, also if each only connects two others"}
+        key: {type: array, items: {type: string}, description: "The columns that identify a row"}
+        columns: {type: object, additionalProperties: {$ref: "#/components/schemas/ColumnChoice"}}
+      additionalProperties: false
+    FindRequest:
+      description: "A search by property values."
+      type: object
+      required: [type]
+      properties:
+        type: {type: string, description: "A node type, an edge type or an interface"}
+        where: {type: object, description: "The values of properties, as in a row. `null` finds rows without a value."}
+        at: {type: string, description: "A view. Default: `main`."}
+        limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        after: {type: object, description: "`next` of the previous page"}
+      additionalProperties: false
+    Found:
+      description: "A page, in the order of the keys."
+      type: object
+      required: [graph, branch, commit, rows]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commit: {type: string}
+        rows: {type: array, items: {$ref: "#/components/schemas/FoundRow"}, description: "Either nodes or edges"}
+        next: {type: object, description: "The position of the next page. Absent on the last page."}
+    FoundRow:
+      description: "A node, which has a type, a key and an id, or an edge, which has its type as `edge` and the keys of its ends."
+      type: object
+      required: [key, version, properties]
+      properties:
+        type: {type: string}
+        edge: {type: string}
+        from: {}
+        to: {}
+        key: {}
+        id: {type: string}
+        version: {type: string, description: "The commit that wrote it"}
+        properties: {type: object}
+    Freshness:
+      description: "The commit that readers of a branch see, compared with its newest commit."
+      type: object
+      required: [state, head, headAt, visible, visibleAt, commits, lagMs]
+      properties:
+        state: {type: string, enum: [fresh, behind], description: "`behind` when a release is pinned and the branch has newer commits"}
+        head: {type: string, description: "The newest commit"}
+        headAt: {type: string, format: date-time}
+        visible: {type: string, description: "The commit that readers see"}
+        visibleAt: {type: string, format: date-time}
+        commits: {type: integer, description: "How many commits readers do not see, at most 1,000"}
+        lagMs: {type: integer, description: "The age of the oldest commit that readers do not see"}
+    Graph:
+      description: "A graph with its default branch, row counts and last operation."
+      type: object
+      required: [id, name, tenant, createdAt, schemaVersion, branch, commit, counts]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        tenant: {type: string}
+        createdAt: {type: string, format: date-time}
+        schemaVersion: {type: integer}
+        branch: {type: string, description: "The default branch"}
+        commit: {type: string, description: "The head of the default branch"}
+        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
+        freshness: {$ref: "#/components/schemas/Freshness"}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+    GraphPage:
+      description: "A page of graphs. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [graphs]
+      properties:
+        graphs: {type: array, items: {$ref: "#/components/schemas/Graph"}}
+        next: {type: string}
+    GraphPlan:
+      description: "The graphs with the same plan. Without steps and refusals, they have the schema already."
+      type: object
+      required: [steps, refusals, graphs]
+      properties:
+        steps: {type: array, items: {type: string}}
+        refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+        graphs: {type: array, items: {type: string}, description: "Their names"}
+    GraphPlans:
+      description: "The plans of a page of graphs. `next` is the position of the next page."
+      type: object
+      required: [plans]
+      properties:
+        plans: {type: array, items: {$ref: "#/components/schemas/GraphPlan"}}
+        next: {type: string, description: "The `after` of the next page; absent on the last one"}
+    GraphQuery:
+      description: "A query that belongs to a graph and is versioned with its branches."
+      type: object
+      required: [name, kind, cypher, parameters, commit]
+      properties:
+        name: {type: string}
+        kind: {type: string, enum: [saved, watched, check], description: "`saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        cypher: {type: string}
+        parameters: {type: object}
+        description: {type: string}
+        commit: {type: string, description: "The commit that saved it"}
+    GraphQueryPage:
+      description: "Queries at a commit, ordered by name. `next` is the position of the next page."
+      type: object
+      required: [graph, commit, queries]
+      properties:
+        graph: {type: string}
+        commit: {type: string}
+        queries: {type: array, items: {$ref: "#/components/schemas/GraphQuery"}}
+        next: {type: string}
+    Group:
+      description: "A Raft group."
+      type: object
+      required: [group, term, committed, replicas]
+      properties:
+        group: {type: integer}
+        term: {type: integer, description: "Grows with every election"}
+        committed: {type: integer, description: "The index of the newest committed log entry"}
+        replicas: {type: array, items: {$ref: "#/components/schemas/Replica"}}
+    Health:
+      description: "Whether the node is alive or accepts requests, and the checks that decide it."
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [alive, ready]}
+        checks: {type: array, items: {$ref: "#/components/schemas/HealthCheck"}}
+    HealthCheck:
+      description: "The result of one check."
+      type: object
+      required: [name, ok, detail]
+      properties:
+        name: {type: string}
+        ok: {type: boolean}
+        detail: {type: string, description: "The problem; empty when there is none"}
+    ImportChoices:
+      description: "A request for a proposal."
+      type: object
+      properties:
+        graph: {type: string, description: "A graph that gets the rows"}
+        files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file"}
+        repeated: {type: string, enum: [FIRST, LAST], default: LAST, description: "Which of several rows with the same key counts"}
+        missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
+      additionalProperties: false
+    ImportEnded:
+      description: "An import whose files were deleted."
+      type: object
+      required: [ended]
+      properties:
+        ended: {type: string, description: "Its id"}
+    ImportFile:
+      description: "A file that the node has received."
+      type: object
+      required: [name, bytes]
+      properties:
+        name: {type: string}
+        bytes: {type: integer}
+    ImportProposal:
+      description: "A proposal, with the first rows of each file. It is not in `api`, because its parts are the records of `imports`."
+      type: object
+      required: [schema, tables, problems, unused, queries, samples]
+      properties:
+        schema: {type: string, description: "In the schema language"}
+        tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
+        problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}}
+        unused: {type: array, items: {type: string}, description: "Files without rows"}
+        queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
+        samples: {type: object, additionalProperties: {type: array, items: {type: object}}}
+    Instance:
+      description: "A running node."
+      type: object
+      required: [id, state, address, zone, tier, epoch, volumes]
+      properties:
+        id: {type: string}
+        state: {type: string, enum: [joining, ready, cordoned, draining, retired, lost]}
+        address: {type: string}
+        zone: {type: string}
+        tier: {type: string}
+        capacity: {$ref: "#/components/schemas/Capacity"}
+        heartbeatAt: {type: string, format: date-time}
+        epoch: {type: integer}
+        volumes: {type: array, items: {type: string}}
+    InstancePage:
+      description: "A page of instances. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [instances]
+      properties:
+        instances: {type: array, items: {$ref: "#/components/schemas/Instance"}}
+        next: {type: string}
+    JoinAnswer:
+      description: "What a member gives to a new node."
+      type: object
+      required: [cluster, authority, certificate, members]
+      properties:
+        cluster: {type: string, description: "The id of the cluster"}
+        authority: {type: string, format: byte, description: "The certificate of the cluster's authority, in Base64"}
+        certificate: {type: string, format: byte, description: "Of the new node, in Base64"}
+        members: {type: object, additionalProperties: {type: string}, description: "The ids of the voting members with their addresses"}
+    JoinRequest:
+      description: "The request of a new node to a member."
+      type: object
+      required: [token, node, address, publicKey, signature]
+      properties:
+        token: {type: string, description: "The id of the join token"}
+        node: {type: string, description: "The id that the new node has chosen"}
+        address: {type: string, description: "At which other nodes reach it, `HOST:PORT`"}
+        publicKey: {type: string, format: byte, description: "For its certificate, in Base64"}
+        signature: {type: string, format: byte, description: "Of the other fields with the secret of the token, in Base64"}
+      additionalProperties: false
+    JoinToken:
+      description: "A token with which one node can join."
+      type: object
+      required: [token, expiresAt]
+      properties:
+        token: {type: string}
+        expiresAt: {type: string, format: date-time}
+    KeyPage:
+      description: "A page of access keys. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [keys]
+      properties:
+        keys: {type: array, items: {$ref: "#/components/schemas/AccessKey"}}
+        next: {type: string}
+    LoadImport:
+      description: "A request to load the last proposal."
+      type: object
+      required: [graph]
+      properties:
+        graph: {type: string}
+        create: {type: boolean, default: false}
+        message: {type: string, maxLength: 4096}
+      additionalProperties: false
+    LoadedImport:
+      description: "The result of a load, with the id of the review that it opened."
+      type: object
+      required: [written]
+      properties:
+        written: {$ref: "#/components/schemas/WriteResult"}
+        review: {type: string, description: "The id of the review; absent for a new graph, and if no row differs"}
+    Lock:
+      description: "The materialization lock of a graph. Only its holder changes releases."
+      type: object
+      required: [graph]
+      properties:
+        graph: {type: string}
+        held: {$ref: "#/components/schemas/LockClaim", description: "The present claim. It is absent when the lock is free."}
+        token: {type: string, description: "For the header `X-Materialization-Lock-Token`. Only the holder gets it."}
+    LockClaim:
+      description: "A claim."
+      type: object
+      required: [holder, fence, since, until]
+      properties:
+        holder: {type: string}
+        fence: {type: integer, description: "The fencing token, which grows with each claim"}
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: "The end of the lease, unless it is extended"}
+    Member:
+      description: "A member."
+      type: object
+      required: [node, address, role]
+      properties:
+        node: {type: string, description: "The id of its instance"}
+        address: {type: string, description: "For other nodes, `HOST:PORT`"}
+        role: {type: string, enum: [leader, voter, learner], description: "`leader`, `voter`, or `learner`, which has a copy of the data and does not vote"}
+        silentMillis: {type: integer, description: "The time since its last answer to the leader"}
+    MemberChecksum:
+      description: "What a member stores."
+      type: object
+      required: [node, at, rows, crc]
+      properties:
+        node: {type: string}
+        at: {type: string, description: "The timestamp at which the member was read"}
+        rows: {type: integer, description: "Rows of all graphs, tables and registries"}
+        crc: {type: string, description: "CRC-32C of all rows, in hexadecimal digits"}
+    Merge:
+      description: "A request to merge a branch into another one."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string}
+        into: {type: string, description: "Default: `main`"}
+        resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
+        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` refuses the merge."}
+        ifFrom: {type: string, description: "The merge is refused if `from` has another head, so that it has no commit that you did not see"}
+        ifHead: {type: string, description: "The merge is refused if `into` has another head"}
+        message: {type: string, maxLength: 4096}
+      additionalProperties: false
+    MergePreview:
+      description: "The preview of a merge. With violations, the merge would be refused."
+      type: object
+      required: [graph, from, into, fromCommit, intoCommit, counts, changes, schema, conflicts, inConflict, violations, truncated]
+      properties:
+        graph: {type: string}
+        from: {type: string}
+        into: {type: string}
+        fromCommit: {type: string}
+        intoCommit: {type: string}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
+        schema: {type: array, items: {type: string}, description: "What changes in the schema"}
+        conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}, description: "Ordered by id"}
+        inConflict: {type: integer, description: "The number of all conflicts"}
+        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The constraints that the merged rows violate. The merge is refused."}
+        truncated: {type: boolean, description: "Whether there are more changes or conflicts than the response lists"}
+        next: {type: string, description: "The `after` of the next page of conflicts; absent on the last one"}
+    MergeReview:
+      description: "A request to merge the branch of a review."
+      type: object
+      properties:
+        ifFrom: {type: string, description: "The merge is refused if `from` has another head"}
+        ifInto: {type: string, description: "The merge is refused if `into` has another head"}
+        message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
+        reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
+      additionalProperties: false
+    MoveRange:
+      description: "A request to give a graph, a table or a range to a group. It has exactly one of the three."
+      type: object
+      required: [group]
+      properties:
+        group: {type: integer, minimum: 0, maximum: 7, description: "An existing group, or the next number for a new one"}
+        graph: {type: string}
+        table: {type: string}
+        segment: {type: string, description: "Only these items of the table, as in a parallel scan: `0/2` is the first half"}
+        range: {type: string, description: "The first key of a range"}
+      additionalProperties: false
+    Mutate:
+      description: "A mutation, which is one commit."
+      type: object
+      required: [ops]
+      properties:
+        "on": {type: string, description: "A branch. Default: `main`."}
+        ops: {type: array, items: {$ref: "#/components/schemas/Row"}, minItems: 1, maxItems: 10000}
+        ifHead: {type: string, description: "The write is refused if the branch has another head"}
+        message: {type: string, maxLength: 4096}
+        return: {type: string, enum: [diff]}
+      additionalProperties: false
+    NodeAt:
+      description: "A node at a commit."
+      type: object
+      required: [graph, branch, commit, node]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commit: {type: string}
+        node: {$ref: "#/components/schemas/FoundRow"}
+    NodeChange:
+      description: "A commit that changed a node."
+      type: object
+      required: [commit, branch, at, actor, message, changes, merged]
+      properties:
+        commit: {type: string}
+        branch: {type: string, description: "The branch of the commit"}
+        at: {type: string, format: date-time}
+        actor: {type: string}
+        message: {type: string}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The change of the node"}
+        merged: {type: array, items: {$ref: "#/components/schemas/NodeChange"}, description: "For a merge, the changes on other branches that it contains, newest first"}
+    NodeHistory:
+      description: "A page of commits that changed one node, newest first, each with this change."
+      type: object
+      required: [graph, branch, commits, complete]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commits: {type: array, items: {$ref: "#/components/schemas/NodeChange"}}
+        complete: {type: boolean, description: "Whether the node keeps all of its changes; older ones can be gone"}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+    NodeType:
+      description: "A node type. Nodes of a type without a key have generated ids."
+      type: object
+      required: [name, key, properties]
+      properties:
+        name: {type: string}
+        key: {type: array, items: {type: string}}
+        properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
+        description: {type: string}
+    OpenReview:
+      description: "A request to open a review."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string, description: "The branch to merge"}
+        into: {type: string, default: main}
+        title: {type: string, maxLength: 200, description: "Default: the first line of the message"}
+        message: {type: string, maxLength: 2000}
+      additionalProperties: false
+    Operation:
+      description: "A durable operation with its steps."
+      type: object
+      required: [id, kind, state, lane, targets, attempt, cancelRequested, actor, tenant, createdAt, steps, blockedBy]
+      properties:
+        id: {type: string}
+        kind: {type: string, examples: [warm]}
+        state: {type: string, enum: [waiting, ready, running, succeeded, failed, cancelled, expired]}
+        lane: {type: string, enum: [interactive, normal, background]}
+        targets: {type: array, items: {$ref: "#/components/schemas/Target"}}
+        request: {}
+        attempt: {type: integer}
+        cancelRequested: {type: boolean}
+        output: {}
+        failure: {$ref: "#/components/schemas/OperationError"}
+        actor: {type: string}
+        tenant: {type: string}
+        parent: {type: string}
+        createdAt: {type: string, format: date-time}
+        startedAt: {type: string, format: date-time}
+        endedAt: {type: string, format: date-time}
+        steps: {type: array, items: {$ref: "#/components/schemas/Step"}}
+        progress: {$ref: "#/components/schemas/Progress"}
+        blockedBy: {type: array, items: {$ref: "#/components/schemas/Blocker"}, description: "The earlier operations on its targets for which it waits"}
+    OperationError:
+      description: "The reason of a failure, and the step in which it happened."
+      type: object
+      required: [code, detail, context, fix]
+      properties:
+        code: {type: string}
+        detail: {type: string}
+        step: {type: string}
+        context: {type: object, additionalProperties: {type: string}}
+        fix: {type: string, description: "What to do"}
+    OperationPage:
+      description: "A page of operations. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [operations]
+      properties:
+        operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
+        next: {type: string}
+    PinnedRelease:
+      description: "A pinned release."
+      type: object
+      required: [commit, actor, since]
+      properties:
+        commit: {type: string}
+        actor: {type: string, description: "Who promoted it"}
+        since: {type: string, format: date-time}
+        previous: {type: string, description: "The commit that a rollback returns to"}
+    Placement:
+      description: "The volume and the instance of a graph's projection."
+      type: object
+      required: [graph, name, owner, tenant, volume, subgraph, state, epoch]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        owner: {type: string}
+        tenant: {type: string}
+        volume: {type: string}
+        instance: {type: string}
+        parent: {type: string}
+        subgraph: {type: boolean}
+        state: {type: string, enum: [reserved, creating, active, moving, deleting, deleted]}
+        epoch: {type: integer}
+        route: {type: string}
+    PlanStep:
+      description: "A step of the last plan; steps of subqueries are indented."
+      type: object
+      required: [step, details]
+      properties:
+        step: {type: string}
+        details: {type: string}
+    PreviewMerge:
+      description: "A request to preview a merge. `limit` and `after` select conflicts."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string}
+        into: {type: string, description: "Default: `main`"}
+        ifFrom: {type: string, description: "The preview is refused if `from` has another head"}
+        ifHead: {type: string, description: "The preview is refused if `into` has another head"}
+        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
+        after: {type: string, description: "The `next` of the page of conflicts before"}
+      additionalProperties: false
+    Problem:
+      description: "An error, as a problem document (RFC 9457)."
+      type: object
+      required: [type, title, status, detail, code]
+      properties:
+        type: {type: string, examples: ["urn:hedgerow:problem:graph_not_found"]}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string, description: "One sentence with the place and the fix"}
+        code: {type: string, examples: [graph_not_found]}
+        context: {type: object, description: "The variables of the error"}
+        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+        conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}}
+    Progress:
+      description: "The progress of the running step. A total that is absent or 0 is unknown."
+      type: object
+      required: [done, unit, text]
+      properties:
+        done: {type: integer}
+        total: {type: integer}
+        unit: {type: string}
+        text: {type: string}
+    Property:
+      description: "A property with its type in the schema language."
+      type: object
+      required: [name, type, nullable]
+      properties:
+        name: {type: string}
+        type: {type: string}
+        nullable: {type: boolean}
+        description: {type: string}
+    ProposedTable:
+      description: "What becomes of the files of one table."
+      type: object
+      required: [files, rows, type, ends, key, properties, columns, references, nulls, leftOut]
+      properties:
+        files: {type: array, items: {type: string}, description: "The names of the files"}
+        rows: {type: integer}
+        type: {type: string, description: "The node type or edge type of the rows"}
+        ends: {type: array, items: {type: string}, description: "The types at the ends of an edge; empty for nodes"}
+        key: {type: array, items: {type: string}, description: "The properties that identify a row"}
+        properties: {type: integer, description: "The number of properties"}
+        columns: {type: array, items: {$ref: "#/components/schemas/ProposedTableColumn"}, description: "The columns that become properties"}
+        references: {type: array, items: {$ref: "#/components/schemas/ProposedTableReference"}, description: "The columns with keys of other nodes"}
+        nulls: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "Column to the words that mean null in it"}
+        leftOut: {type: array, items: {type: string}, description: "The columns that are not loaded"}
+    ProposedTableColumn:
+      description: "A column whose values are those of a property."
+      type: object
+      required: [name, property, type, nullable]
+      properties:
+        name: {type: string}
+        property: {type: string}
+        type: {type: string, description: "Of the property, in the schema language"}
+        nullable: {type: boolean, description: "Whether the property can be null"}
+    ProposedTableReference:
+      description: "A column whose values name nodes."
+      type: object
+      required: [column, edge, target, rows, matches]
+      properties:
+        column: {type: string}
+        edge: {type: string, description: "The type of the edge"}
+        target: {type: string}
+        rows: {type: integer, description: "The number of rows with a value"}
+        matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
+    Query:
+      description: "A Cypher query. One that changes the graph makes one commit."
+      type: object
+      required: [cypher]
+      properties:
+        cypher: {type: string, maxLength: 65536}
+        parameters: {type: object}
+        at: {type: string, description: "A view, `main` when absent"}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        timeoutMs: {type: integer, minimum: 1, maximum: 300000}
+        maxRows: {type: integer, minimum: 1, maximum: 1000000}
+        readOnly: {type: boolean, description: "Whether a query that changes the graph is refused"}
+        message: {type: string, maxLength: 4096, description: "The message of the commit, if the query changes the graph"}
+        merge: {type: string, description: "A branch. The query sees the state of the branch `at` after a merge of this one, which is not stored."}
+        id: {type: string, minLength: 1, maxLength: 64, description: "Names the query, so that it can be cancelled"}
+      additionalProperties: false
+    QueryCheck:
+      description: "What a query would return and need, found without running it."
+      type: object
+      required: [columns, parameters, writes, problems]
+      properties:
+        columns: {type: array, items: {type: string}, description: "Empty if there are problems"}
+        parameters: {type: array, items: {type: string}, description: "Their names without the dollar sign"}
+        writes: {type: boolean, description: "Whether the query changes the graph"}
+        problems: {type: array, items: {$ref: "#/components/schemas/QueryProblem"}}
+    QueryHeader:
+      description: "The first line of a streamed result."
+      type: object
+      required: [graph, at, commit, columns]
+      properties:
+        graph: {type: string}
+        at: {type: string}
+        commit: {type: string}
+        columns: {type: array, items: {$ref: "#/components/schemas/Column"}}
+    QueryLine:
+      description: "The first or the last line of a streamed result. The lines between them are rows."
+      type: object
+      properties:
+        header: {$ref: "#/components/schemas/QueryHeader"}
+        summary: {$ref: "#/components/schemas/QuerySummary"}
+        problem: {$ref: "#/components/schemas/Problem", description: "Replaces the summary if the query fails after its first row"}
+    QueryProblem:
+      description: "A problem in a range of a query, counted in UTF-16 code units."
+      type: object
+      required: [start, end, message]
+      properties:
+        start: {type: integer, description: "The offset of the first character, in UTF-16 code units"}
+        end: {type: integer, description: "The offset after the last character"}
+        message: {type: string}
+    QueryResult:
+      description: "The result of a query, with the commit that it read."
+      type: object
+      required: [graph, at, commit, columns, rows, truncated, statistics]
+      properties:
+        graph: {type: string}
+        at: {type: string, description: "The view that was asked for"}
+        commit: {type: string, description: "The newest commit that the result contains"}
+        columns: {type: array, items: {$ref: "#/components/schemas/Column"}}
+        rows: {type: array, items: {type: array, items: {}}, description: "Cells in the order of the columns, as JSON values"}
+        truncated: {type: boolean, description: "Whether the result has more than `maxRows` rows"}
+        written: {$ref: "#/components/schemas/QueryWrites", description: "The changes of a query that changed the graph, as one commit"}
+        statistics: {$ref: "#/components/schemas/Statistics"}
+    QuerySummary:
+      description: "The last line of a streamed result."
+      type: object
+      required: [truncated, statistics]
+      properties:
+        truncated: {type: boolean}
+        written: {$ref: "#/components/schemas/QueryWrites"}
+        statistics: {$ref: "#/components/schemas/Statistics"}
+    QueryWrites:
+      description: "What a query changed, as one commit."
+      type: object
+      required: [counts, replayed]
+      properties:
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        replayed: {type: boolean, description: "Whether an earlier request with the same `Idempotency-Key` made the changes. Then there are no rows."}
+    Range:
+      description: "An interval of keys."
+      type: object
+      required: [from, to, group]
+      properties:
+        from: {type: string, description: "The first key"}
+        to: {type: string, description: "The first key after the range"}
+        group: {type: integer, description: "The Raft group that owns the range"}
+        generation: {type: string, description: "The commit that gave it to this group"}
+        content: {type: string, description: "What was moved, for example `graph shop`"}
+    Ranges:
+      description: "The ranges of the store in the order of their keys, and the groups that own them."
+      type: object
+      required: [ranges, groups]
+      properties:
+        ranges: {type: array, items: {$ref: "#/components/schemas/Range"}}
+        groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+    Release:
+      description: "The commit that readers of a branch see."
+      type: object
+      required: [graph, branch, freshness]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        freshness: {$ref: "#/components/schemas/Freshness"}
+        release: {$ref: "#/components/schemas/PinnedRelease", description: "Absent while readers follow the newest commit"}
+    RenameGraph:
+      description: "The new name of a graph."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
+      additionalProperties: false
+    Replica:
+      description: "The copy of a group on one member. Its numbers are empty if the member does not answer."
+      type: object
+      required: [node, address, role]
+      properties:
+        node: {type: string}
+        address: {type: string}
+        role: {type: string, enum: [leader, voter, learner], description: "As in `Member`"}
+        behind: {type: integer, description: "The committed log entries that it has not applied"}
+        bytes: {type: integer, description: "The approximate size of the member's storage for all groups"}
+    Resolution:
+      description: "The resolution of one conflict."
+      type: object
+      required: [entity]
+      properties:
+        entity: {type: string}
+        property: {type: string}
+        take: {type: string, enum: [ours, theirs, base]}
+        value: {description: "A value, instead of `take`"}
+      additionalProperties: false
+    Restore:
+      description: "A request to restore a branch."
+      type: object
+      required: [at]
+      properties:
+        at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit in the history of the branch, or a time"}
+        "on": {type: string, description: "The branch to restore. Default: `main`."}
+        ifHead: {type: string, description: "The restore is refused if the branch has another head"}
+        message: {type: string, maxLength: 4096}
+        preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
+      additionalProperties: false
+    ReturnReview:
+      description: "A message for the author."
+      type: object
+      required: [message]
+      properties:
+        message: {type: string, maxLength: 2000, description: "What the author should change"}
+      additionalProperties: false
+    Review:
+      description: "A request to merge a branch, which waits for a caller who may."
+      type: object
+      required: [id, graph, from, into, title, message, author, createdAt, commit, state]
+      properties:
+        id: {type: string}
+        graph: {type: string}
+        from: {type: string}
+        into: {type: string}
+        title: {type: string}
+        message: {type: string}
+        author: {type: string, description: "Who asked for the merge"}
+        createdAt: {type: string, format: date-time}
+        commit: {type: string, description: "The newest commit of `from` when the author asked"}
+        state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
+        returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended or a branch was deleted, while the node is too busy, and for the last reviews of a list that takes long."}
+        endedBy: {type: string, description: "Who merged or closed it"}
+        endedAt: {type: string, format: date-time}
+        reason: {type: string, description: "Why it was closed without a merge"}
+        merged: {type: string, description: "The commit of the merge"}
+    ReviewConflict:
+      description: "A conflict, and the decision that applies to its present values."
+      type: object
+      required: [conflict]
+      properties:
+        conflict: {$ref: "#/components/schemas/Conflict"}
+        decision: {$ref: "#/components/schemas/Decision"}
+    ReviewConflictPage:
+      description: "A page of the conflicts of a review."
+      type: object
+      required: [graph, fromCommit, intoCommit, conflicts, total]
+      properties:
+        graph: {type: string}
+        fromCommit: {type: string}
+        intoCommit: {type: string}
+        conflicts: {type: array, items: {$ref: "#/components/schemas/ReviewConflict"}}
+        total: {type: integer, description: "The number of all conflicts, with and without a decision"}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+    ReviewEffect:
+      description: "What the merge of a review would do now, with its decisions."
+      type: object
+      required: [fromCommit, intoCommit, counts, openConflicts, violations, failedChecks, schema, brokenQueries]
+      properties:
+        fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
+        intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
+        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
+        failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}
+        schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
+        brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
+    ReviewPage:
+      description: "A page of reviews, newest first. `next` is the position of the next page."
+      type: object
+      required: [graph, reviews]
+      properties:
+        graph: {type: string}
+        reviews: {type: array, items: {$ref: "#/components/schemas/Review"}}
+        next: {type: string}
+    ReviewReturn:
+      description: "The message of a reviewer to the author."
+      type: object
+      required: [actor, at, message]
+      properties:
+        actor: {type: string}
+        at: {type: string, format: date-time}
+        message: {type: string}
+    RevokedKey:
+      description: "A revoked key."
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string}
+        name: {type: string}
+    RevokedToken:
+      description: "A revoked token."
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string}
+        name: {type: string}
+    Row:
+      description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
+      type: object
+      properties:
+        op: {type: string, enum: [insert, upsert, merge, update, delete], description: "Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row."}
+        type: {type: string}
+        edge: {type: string}
+        id: {type: string}
+        from: {description: "The key of the source node. A composite key is an array."}
+        to: {description: "The key of the target node. A composite key is an array."}
+        ifVersion: {type: string, description: "The write is refused if another commit changed the row since"}
+        data: {type: object, description: "The properties. To delete a node, those of its key."}
+        where: {type: object, description: "Only in a mutation, with `update` or `delete`: changes all rows of the type that have these values"}
+      additionalProperties: false
+    RowProblem:
+      description: "Rows that cannot be loaded as they are, and what happens to them."
+      type: object
+      required: [kind, table, column, type, rows, created, examples]
+      properties:
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES]}
+        table: {type: string, description: "The names of the files"}
+        column: {type: string, description: "The column, or the columns of a key"}
+        type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}
+        rows: {type: integer, description: "The number of rows"}
+        created: {type: integer, description: "The number of nodes that these rows refer to and that get only a key"}
+        examples: {type: array, items: {type: string}, description: "Some values, each with its place"}
+    RunningQueries:
+      description: "The queries that run now, the oldest first."
+      type: object
+      required: [queries]
+      properties:
+        queries: {type: array, items: {$ref: "#/components/schemas/RunningQuery"}}
+    RunningQuery:
+      description: "A query."
+      type: object
+      required: [id, cypher, since]
+      properties:
+        id: {type: string}
+        graph: {type: string, description: "Absent when the graph was deleted"}
+        cypher: {type: string, description: "The first 1,000 characters"}
+        since: {type: string, format: date-time}
+        changes: {type: string, description: "The branch that the query changes; absent for a query that only reads"}
+    SaveGraphQuery:
+      description: "A query of the graph."
+      type: object
+      required: [cypher]
+      properties:
+        cypher: {type: string, maxLength: 65536, description: "A query that only reads"}
+        parameters: {type: object, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date"}
+        kind: {type: string, enum: [saved, watched, check], description: "`saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        description: {type: string, maxLength: 2000}
+      additionalProperties: false
+    Schema:
+      description: "A graph's schema at a commit."
+      type: object
+      required: [graph, branch, commit, version, text, nodes, edges]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commit: {type: string}
+        version: {type: integer}
+        text: {type: string, description: "In the schema language"}
+        nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
+        edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
+        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
+    SchemaChange:
+      description: "One change of the schema."
+      type: object
+      required: [kind, change, effect]
+      properties:
+        kind: {type: string, enum: [add, change, remove], description: "`add`, `change` or `remove`"}
+        change: {type: string, examples: ["add Part.colour: String?"], description: "As in the plan of a schema"}
+        effect: {type: string, description: "What it does to existing rows and queries"}
+    SchemaPlan:
+      description: "The migration of a branch to a schema."
+      type: object
+      required: [graph, branch, version, result, steps, refusals]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        version: {type: integer, description: "The version that the branch follows"}
+        result: {type: integer, description: "The version after the migration"}
+        steps: {type: array, items: {type: string}, description: "The steps of the migration. Empty if nothing changes."}
+        refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The reasons why the migration is impossible"}
+        operation: {$ref: "#/components/schemas/Operation", description: "Executes the migration, after a request to apply it"}
+    Self:
+      description: "The caller and its permissions."
+      type: object
+      required: [name, tenant, right]
+      properties:
+        name: {type: string}
+        tenant: {type: string}
+        right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
+        graphs: {type: array, items: {type: string}}
+        branches: {type: string}
+    Session:
+      description: "A session of a browser, whose secret is only in its cookie."
+      type: object
+      required: [expiresAt]
+      properties:
+        expiresAt: {type: string, format: date-time}
+    SignIn:
+      description: "A request to sign in, with either a one-time code or an access token."
+      type: object
+      properties:
+        code: {type: string}
+        token: {type: string}
+      additionalProperties: false
+    SlowQueries:
+      description: "The queries that a node has run since its start, by their text."
+      type: object
+      required: [queries]
+      properties:
+        queries: {type: array, items: {$ref: "#/components/schemas/SlowQuery"}}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+    SlowQuery:
+      description: "Queries with the same text."
+      type: object
+      required: [cypher, count, failures, p50Ms, p99Ms, totalMs, memoryBytes, lastAt, plan]
+      properties:
+        graph: {type: string, description: "Absent when it was deleted"}
+        cypher: {type: string, description: "The text, with `?` for each value"}
+        count: {type: integer}
+        failures: {type: integer, description: "How many ended without a result, for example at their deadline"}
+        p50Ms: {type: number, description: "The milliseconds that one half exceeds"}
+        p99Ms: {type: number, description: "The milliseconds that one of a hundred exceeds"}
+        totalMs: {type: number}
+        memoryBytes: {type: integer, description: "The most memory for rows that one kept"}
+        lastAt: {type: string, format: date-time}
+        plan: {type: array, items: {$ref: "#/components/schemas/PlanStep"}}
+    Statistics:
+      description: "The time to run the query, and from request to response."
+      type: object
+      required: [rows, executeMs, totalMs]
+      properties:
+        rows: {type: integer}
+        executeMs: {type: number, description: "The time to run the query"}
+        totalMs: {type: number, description: "The time from the validated request to the response, with waits"}
+    Step:
+      description: "A step with its state (`running`, `done` or `failed`) and duration."
+      type: object
+      required: [name, state]
+      properties:
+        name: {type: string}
+        state: {type: string, enum: [running, done, failed]}
+        startedAt: {type: string, format: date-time}
+        endedAt: {type: string, format: date-time}
+        ms: {type: integer}
+    Target:
+      description: "An object on which the operation works."
+      type: object
+      required: [kind, id, mode]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        mode: {type: string, enum: [exclusive, shared]}
+        name: {type: string, description: "The name of the graph, while it exists"}
+    Token:
+      description: "An access token."
+      type: object
+      required: [id, name, tenant, right, issuer, createdAt]
+      properties:
+        id: {type: string}
+        token: {type: string, description: "The secret. Only the first response to the request contains it."}
+        name: {type: string}
+        tenant: {type: string}
+        right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
+        graphs: {type: array, items: {type: string}, description: "The graphs that the token sees, as far as they exist. Absent: all graphs."}
+        branches: {type: string}
+        issuer: {type: string}
+        createdAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time}
+    TokenPage:
+      description: "A page of tokens. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [tokens]
+      properties:
+        tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
+        next: {type: string}
+    Version:
+      description: "The versions of the node and its parts."
+      type: object
+      required: [version, java, storage, startedAt]
+      properties:
+        version: {type: string}
+        java: {type: string}
+        storage: {type: string, description: "The storage engine"}
+        startedAt: {type: string, format: date-time}
+    Violation:
+      description: "One problem in an input."
+      type: object
+      required: [place, problem]
+      properties:
+        place: {type: string, description: "The position as the user knows it: `file:line:column`, `row 12`, a property"}
+        problem: {type: string, description: "What is wrong and what was expected, one sentence without a full stop"}
+        fix: {type: string, description: "What to do, or empty when the problem says it"}
+    Volume:
+      description: "A volume: storage for the files of graphs. One instance at a time can attach it."
+      type: object
+      required: [id, state, expanding, zone, tier, graphs, slots, epoch]
+      properties:
+        sizeBytes: {type: integer, description: "Absent while the usage is unknown, as `usedBytes`"}
+        usedBytes: {type: integer}
+        id: {type: string}
+        state: {type: string, enum: [available, claimed, attaching, attached, detaching, lost, retired]}
+        expanding: {type: boolean}
+        zone: {type: string}
+        tier: {type: string}
+        graphs: {type: integer}
+        slots: {type: integer}
+        instance: {type: string}
+        epoch: {type: integer}
+    VolumePage:
+      description: "A page of volumes. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [volumes]
+      properties:
+        volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
+        next: {type: string}
+    WriteResult:
+      description: "The result of a write: its commit and the changed rows."
+      type: object
+      required: [graph, branch, commit, counts, replayed]
+      properties:
+        graph: {type: string}
+        branch: {type: string}
+        commit: {type: string}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        replayed: {type: boolean, description: "Whether this is the first response to a repeated request"}
+        preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
+        diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them"}
+        read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}

@@ -80,7 +80,6 @@ class DeletedGraphTest {
         }
     }
 
-
     private static int query(LiveServer server, String graph) {
         var body = Map.of("cypher", "MATCH (t:Town) RETURN t");
         return server.post("/v1/graphs/" + graph + "/query", body).status();

@@ -99,9 +99,7 @@ class IdempotencyTest {
                 new Write("/v1/tokens/" + token, null, "/v1/tokens/" + other, null));
         tables(writes);
         server.towns("spare");
-        writes.put(
-                graph + "/warm",
-                new Write(towns + "/warm", "", "/v1/graphs/spare/warm", ""));
+        writes.put(graph + "/warm", new Write(towns + "/warm", "", "/v1/graphs/spare/warm", ""));
         put(
                 writes,
                 graph + "/release",

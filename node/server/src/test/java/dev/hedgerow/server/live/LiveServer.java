@@ -1,6 +1,7 @@
 package dev.hedgerow.server.live;
 
 import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.HttpServer;
@@ -18,7 +19,6 @@ import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

@@ -2,6 +2,7 @@ package dev.hedgerow.server.openapi;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hedgerow.harness.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,12 +13,14 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The committed schemas and TypeScript types equal those generated from the records of api. */
 final class GeneratedFilesTest {
-    private static final String COMMAND = "HEDGEROW_GENERATE=1 ./hedgerow test server GeneratedFilesTest";
+    private static final String COMMAND =
+            "HEDGEROW_GENERATE=1 ./hedgerow test server GeneratedFilesTest";
     private static final String SCHEMAS = "\n  schemas:\n";
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final Path openapi =
-            Repository.file("node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml");
+            Repository.file(
+                    "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml");
 
     @Test
     void openapiSchemasMatchTheRecords() throws Exception {
@@ -35,7 +38,9 @@ final class GeneratedFilesTest {
         if (System.getenv("HEDGEROW_GENERATE") != null) {
             Files.writeString(file, generated);
         }
-        assertThat(file).as("%s is out of date; run: %s", file.getFileName(), COMMAND).hasContent(generated);
+        assertThat(file)
+                .as("%s is out of date; run: %s", file.getFileName(), COMMAND)
+                .hasContent(generated);
     }
 
     /** The handwritten part of the document, followed by the generated schemas. */
@@ -45,7 +50,8 @@ final class GeneratedFilesTest {
         var text = new StringBuilder(handwritten);
         text.append("    # Generated from the records in node/api: %s\n".formatted(COMMAND));
         RecordSchemas.of(YAML.readTree(handwritten))
-                .forEach((name, schema) -> text.append("    %s:\n%s".formatted(name, block(schema))));
+                .forEach((name, schema) ->
+                        text.append("    %s:\n%s".formatted(name, block(schema))));
         return text.toString();
     }
 
@@ -55,7 +61,9 @@ final class GeneratedFilesTest {
         for (var keyword : schema.properties()) {
             if (keyword.getKey().equals("properties")) {
                 text.append("      properties:\n");
-                keyword.getValue().forEachEntry((name, property) -> text.append("        %s\n".formatted(entry(name, property))));
+                keyword.getValue()
+                        .forEachEntry((name, property) ->
+                                text.append("        %s\n".formatted(entry(name, property))));
             } else {
                 text.append("      %s\n".formatted(entry(keyword.getKey(), keyword.getValue())));
             }
@@ -69,16 +77,22 @@ final class GeneratedFilesTest {
 
     private static String flow(JsonNode node) {
         if (node.isObject()) {
-            return node.propertyStream().map(each -> entry(each.getKey(), each.getValue())).collect(joining(", ", "{", "}"));
+            return node.propertyStream()
+                    .map(each -> entry(each.getKey(), each.getValue()))
+                    .collect(joining(", ", "{", "}"));
         } else if (node.isArray()) {
-            return node.valueStream().map(GeneratedFilesTest::flow).collect(joining(", ", "[", "]"));
+            return node.valueStream()
+                    .map(GeneratedFilesTest::flow)
+                    .collect(joining(", ", "[", "]"));
         }
         return node.isString() ? scalar(node.asString()) : node.toString();
     }
 
     /** Quotes all but single words, and the words that YAML 1.1 reads as booleans or null. */
     private static String scalar(String text) {
-        boolean plain = text.matches("[$A-Za-z][\\w-]*") && !text.matches("(?i)y|n|yes|no|on|off|true|false|null");
+        boolean plain =
+                text.matches("[$A-Za-z][\\w-]*")
+                        && !text.matches("(?i)y|n|yes|no|on|off|true|false|null");
         return plain ? text : YAML.getNodeFactory().stringNode(text).toString();
     }
 }

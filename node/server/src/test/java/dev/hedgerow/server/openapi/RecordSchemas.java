@@ -49,11 +49,14 @@ final class RecordSchemas {
     private RecordSchemas() {}
 
     /** The schemas by name, for a document without them. */
-    static Map<String, ObjectNode> of(JsonNode document) throws IOException, ClassNotFoundException {
+    static Map<String, ObjectNode> of(JsonNode document)
+            throws IOException, ClassNotFoundException {
         var generator = new RecordSchemas();
         OUTSIDE.forEach(generator::register);
         try (var files = Files.list(Repository.source(API + ".Graph").getParent())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file :
+                    files.filter(each -> each.getFileName().toString().matches("\\w+\\.java"))
+                            .toList()) {
                 String name = file.getFileName().toString().replace(".java", "");
                 Stream.of(Class.forName(API + "." + name).getNestMembers())
                         .filter(Class::isRecord)
@@ -111,7 +114,9 @@ final class RecordSchemas {
         // before the components, which can refer to this record
         schemas.put(name, schema);
         ObjectNode object =
-                acceptsString(type) ? schema.putArray("oneOf").add(typed("string")).addObject() : schema;
+                acceptsString(type)
+                        ? schema.putArray("oneOf").add(typed("string")).addObject()
+                        : schema;
         ArrayNode required = object.put("type", "object").putArray("required");
         ObjectNode properties = object.putObject("properties");
         for (RecordComponent component : type.getRecordComponents()) {
@@ -131,7 +136,8 @@ final class RecordSchemas {
     private static boolean acceptsString(Class<?> type) {
         return Stream.of(type.getDeclaredMethods())
                 .map(method -> method.getAnnotation(JsonCreator.class))
-                .anyMatch(creator -> creator != null && creator.mode() == JsonCreator.Mode.DELEGATING);
+                .anyMatch(creator ->
+                        creator != null && creator.mode() == JsonCreator.Mode.DELEGATING);
     }
 
     private static boolean isRequired(RecordComponent component) {
@@ -141,7 +147,8 @@ final class RecordSchemas {
         }
         // JsonBodies leaves it out when it is empty
         boolean isFix =
-                component.getDeclaringRecord() == Violation.class && component.getName().equals("fix");
+                component.getDeclaringRecord() == Violation.class
+                        && component.getName().equals("fix");
         return !isFix
                 && component.getType() != Optional.class
                 && !component.getAnnotatedType().isAnnotationPresent(Nullable.class);
@@ -186,7 +193,9 @@ final class RecordSchemas {
         }
         String value = constraint.byDefault();
         if (!value.isEmpty()) {
-            schema.set("default", type.equals("string") ? JSON.valueToTree(value) : JSON.readTree(value));
+            schema.set(
+                    "default",
+                    type.equals("string") ? JSON.valueToTree(value) : JSON.readTree(value));
         }
         if (constraint.examples().length > 0) {
             schema.set("examples", JSON.valueToTree(constraint.examples()));
@@ -205,7 +214,9 @@ final class RecordSchemas {
         if (raw == Optional.class) {
             return content;
         } else if (raw == Map.class) {
-            return content.isEmpty() ? typed("object") : typed("object").set("additionalProperties", content);
+            return content.isEmpty()
+                    ? typed("object")
+                    : typed("object").set("additionalProperties", content);
         } else if (Collection.class.isAssignableFrom(raw)) {
             return typed("array").set("items", content);
         }

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.openapi;
 
 import static java.util.stream.Collectors.joining;
+
 import tools.jackson.databind.JsonNode;
 
 /** Prints the schemas of an OpenAPI document as TypeScript declarations. */
@@ -17,8 +18,11 @@ final class TypeScriptTypes {
                         """);
         for (var named : document.at("/components/schemas").properties()) {
             JsonNode schema = named.getValue();
-            String form = schema.has("oneOf") ? "export type %s = %s;\n" : "export interface %s %s\n";
-            text.append('\n').append(comment(schema, "")).append(form.formatted(named.getKey(), type(schema)));
+            String form =
+                    schema.has("oneOf") ? "export type %s = %s;\n" : "export interface %s %s\n";
+            text.append('\n')
+                    .append(comment(schema, ""))
+                    .append(form.formatted(named.getKey(), type(schema)));
         }
         return text.toString();
     }
@@ -35,19 +39,26 @@ final class TypeScriptTypes {
         } else if (schema.has("enum")) {
             return schema.get("enum").valueStream().map(JsonNode::toString).collect(joining(" | "));
         } else if (schema.has("oneOf")) {
-            return schema.get("oneOf").valueStream().map(TypeScriptTypes::type).collect(joining(" | "));
+            return schema.get("oneOf")
+                    .valueStream()
+                    .map(TypeScriptTypes::type)
+                    .collect(joining(" | "));
         }
         String type = schema.path("type").asString("");
         return switch (type) {
             case "" -> "Json";
             case "string", "boolean" -> type;
             case "integer", "number" -> "number";
-            case "array" -> (schema.get("items").has("enum") ? "(%s)[]" : "%s[]").formatted(type(schema.get("items")));
+            case "array" ->
+                    (schema.get("items").has("enum") ? "(%s)[]" : "%s[]")
+                            .formatted(type(schema.get("items")));
             case "object" ->
                     schema.has("properties")
                             ? members(schema)
-                            : "Record<string, %s>".formatted(type(schema.path("additionalProperties")));
-            default -> throw new IllegalArgumentException("There is no TypeScript type for " + schema);
+                            : "Record<string, %s>"
+                                    .formatted(type(schema.path("additionalProperties")));
+            default ->
+                    throw new IllegalArgumentException("There is no TypeScript type for " + schema);
         };
     }
 

@@ -1,9 +1,9 @@
 package dev.hedgerow.server.status;
 
-import dev.hedgerow.api.NodeStatus.Version;
-import dev.hedgerow.api.NodeStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Routes;

@@ -1,7 +1,7 @@
 package dev.hedgerow.service.access;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;

@@ -1,8 +1,8 @@
 package dev.hedgerow.service.job;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,7 +1,7 @@
 package dev.hedgerow.service.review;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.Graph;
@@ -36,9 +36,10 @@ public final class ReviewEffects {
             new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty());
 
     private final Queries queries;
-    
-// maintenance runs on the calling thread, which keeps simulations deterministic
-private final Cache<Key, Kept> kept = Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
+
+    // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<Key, Kept> kept =
+            Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
 
     private record Key(GraphId graph, String review) {}
 
@@ -84,8 +85,6 @@ private final Cache<Key, Kept> kept = Caffeine.newBuilder().maximumSize(KEPT_MAX
             throw e;
         }
     }
-
-
 
     private Effect compute(Graph graph, MergeRequest merge) {
         List<SchemaStep> schema;

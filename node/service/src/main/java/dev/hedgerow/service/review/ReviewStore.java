@@ -194,7 +194,7 @@ public final class ReviewStore {
                                                 : Optional.of(row.stamp(9)),
                                         row.string(14)));
         Optional<Return> back =
-                 row.isNull(11)
+                row.isNull(11)
                         ? Optional.empty()
                         : Optional.of(
                                 new Return(

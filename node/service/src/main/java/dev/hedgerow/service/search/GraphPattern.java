@@ -1,7 +1,7 @@
 package dev.hedgerow.service.search;
 
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.hedgerow.service.search;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
-import dev.hedgerow.graph.Graphs;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
@@ -32,9 +32,10 @@ public final class RankedGraphs {
     private final Graphs graphs;
     private final Clock clock;
     private final Function<GraphId, Optional<Summary>> summary;
-    
-// maintenance runs on the calling thread, which keeps simulations deterministic
-private final Cache<String, Kept> kept = Caffeine.newBuilder().maximumSize(TENANTS_MAX).executor(Runnable::run).build();
+
+    // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<String, Kept> kept =
+            Caffeine.newBuilder().maximumSize(TENANTS_MAX).executor(Runnable::run).build();
 
     private record Kept(List<Rank> ranks, Deadline until) {}
 
@@ -102,7 +103,6 @@ private final Cache<String, Kept> kept = Caffeine.newBuilder().maximumSize(TENAN
 
     private Optional<Kept> find(String tenant) {
         return Optional.ofNullable(kept.getIfPresent(tenant))
-                    .filter(each -> !each.until().passed(clock));
+                .filter(each -> !each.until().passed(clock));
     }
-
 }

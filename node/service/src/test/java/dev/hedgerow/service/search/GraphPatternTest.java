@@ -2,8 +2,8 @@ package dev.hedgerow.service.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;

@@ -2,11 +2,11 @@ package dev.hedgerow.store.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
-import dev.hedgerow.disk.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 public final class StoreFolder {
     /** The format of this release. */
     public static final int FORMAT = 4;
-
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
@@ -93,7 +92,7 @@ public final class StoreFolder {
     /** Writes the format file, if it does not exist. */
     public static void mark(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
-        if (!Files.exists(file) ) {
+        if (!Files.exists(file)) {
             write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
         }
     }

@@ -1,6 +1,8 @@
 package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -18,8 +20,6 @@ import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.ReplicaState;
-import dev.hedgerow.disk.BulkIngest;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.VersionedReader;
 import java.time.Duration;
 import java.util.List;

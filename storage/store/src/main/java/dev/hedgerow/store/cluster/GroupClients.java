@@ -2,13 +2,13 @@ package dev.hedgerow.store.cluster;
 
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.consensus.ReplicatedLog;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.replica.Replica;
-import dev.hedgerow.disk.Storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.store.log.EntryLog.Versioned;
-import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
-import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.store.log.EntryLog.Versioned;
+import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

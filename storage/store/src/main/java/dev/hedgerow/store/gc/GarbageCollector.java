@@ -1,5 +1,7 @@
 package dev.hedgerow.store.gc;
 
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
@@ -9,8 +11,6 @@ import dev.hedgerow.store.commit.IdempotencyTokens;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.replica.Replica;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.RetainedVersions;

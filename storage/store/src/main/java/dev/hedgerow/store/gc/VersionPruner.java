@@ -1,10 +1,10 @@
 package dev.hedgerow.store.gc;
 
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.RetainedVersions;
 import java.util.ArrayList;
 

@@ -1,12 +1,12 @@
 package dev.hedgerow.store.load;
 
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,11 +1,11 @@
 package dev.hedgerow.store.load;
 
+import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.sort.MergedRuns;
-import dev.hedgerow.disk.BulkIngest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -2,6 +2,8 @@ package dev.hedgerow.store.replica;
 
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -16,8 +18,6 @@ import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.SystemKeys;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.RowCache;

@@ -2,6 +2,8 @@ package dev.hedgerow.store.replica;
 
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
@@ -9,8 +11,6 @@ import dev.hedgerow.store.commit.Intent;
 import dev.hedgerow.store.log.EntryLog.Position;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.range.SystemKeys;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

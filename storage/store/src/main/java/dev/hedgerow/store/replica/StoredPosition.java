@@ -1,12 +1,12 @@
 package dev.hedgerow.store.replica;
 
 import dev.hedgerow.consensus.LogPosition;
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.EntryLog.Position;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,8 +47,8 @@ public record StoredPosition(Position entry, LogPosition log) {
         Optional<Integer> found =
                 storage.read(StorageFormat.FORMAT).map(bytes -> ByteBuffer.wrap(bytes).getInt());
         if (found.isPresent()) {
-StoreFolder.checkFormat(found.get(), "The data");
-} else {
+            StoreFolder.checkFormat(found.get(), "The data");
+        } else {
             var batch = new Batch();
             batch.put(
                     StorageFormat.FORMAT,

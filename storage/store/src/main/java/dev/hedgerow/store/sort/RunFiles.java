@@ -1,9 +1,9 @@
 package dev.hedgerow.store.sort;
 
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.disk.RunStorage;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
-import dev.hedgerow.disk.RunStorage;
-import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.store.SpillFile;
 import java.nio.file.Path;
 import java.util.Iterator;

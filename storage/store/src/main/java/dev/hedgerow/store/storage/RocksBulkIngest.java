@@ -2,10 +2,10 @@ package dev.hedgerow.store.storage;
 
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.sort.RunFiles;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.sort.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.hedgerow.store.storage;
 
-import dev.hedgerow.disk.Durability;
-import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
+import dev.hedgerow.disk.BulkIngest;
+import dev.hedgerow.disk.Durability;
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;

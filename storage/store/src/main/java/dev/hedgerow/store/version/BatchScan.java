@@ -1,12 +1,12 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Storage;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
-import dev.hedgerow.disk.Storage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

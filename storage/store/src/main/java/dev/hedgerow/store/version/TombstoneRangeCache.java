@@ -1,12 +1,12 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Batch;
-import dev.hedgerow.disk.Storage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.Key;
@@ -8,7 +9,6 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.disk.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -230,7 +230,6 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 .map(middle -> List.of(range.before(middle), range.startingAt(middle)))
                 .orElse(List.of(range));
     }
-
 
     private void ascend(
             KeyRange range, int limit, List<Entry> found, TombstoneRunDetector tombstoneRun) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
@@ -27,7 +27,9 @@ final class ReadYourWritesScanTest {
     @Test
     void scanCostsWhatItReturnsAndNotWhatTheTransactionHasWritten() {
         try (var store =
-                Stores.open(new MemoryDisk(Environment.system().clock()).attach(), Environment.system())) {
+                Stores.open(
+                        new MemoryDisk(Environment.system().clock()).attach(),
+                        Environment.system())) {
             store.transact(tx -> {
                 for (int i = 0; i < WRITES; i++) {
                     tx.put(SPACE.key(i), new byte[0]);

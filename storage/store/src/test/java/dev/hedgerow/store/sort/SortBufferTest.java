@@ -1,8 +1,8 @@
 package dev.hedgerow.store.sort;
 
-import dev.hedgerow.disk.SortBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.harness.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

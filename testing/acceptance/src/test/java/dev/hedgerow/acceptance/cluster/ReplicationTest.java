@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;

@@ -1,12 +1,12 @@
 package dev.hedgerow.bench.cluster;
 
+import dev.hedgerow.api.Row;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Row;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;

@@ -1,12 +1,12 @@
 package dev.hedgerow.bench.cluster;
 
-import java.lang.System.Logger.Level;
-import dev.hedgerow.kernel.LogLevels;
 import dev.hedgerow.bench.ConcurrentLoad;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.LogLevels;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -44,7 +44,8 @@ class LdbcQueriesTest {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(1), 64 << 20);
 
     private final Environment environment = Environment.system();
-    private final Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
+    private final Store store =
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     private GraphData data;
     private ReferenceEngine reference;
 

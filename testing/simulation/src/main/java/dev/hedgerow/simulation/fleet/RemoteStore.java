@@ -278,7 +278,6 @@ final class RemoteStore implements Store {
         throw near();
     }
 
-
     @Override
     public List<Range> ranges() {
         throw near();

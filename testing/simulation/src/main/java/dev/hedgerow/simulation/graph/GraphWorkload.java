@@ -1,8 +1,8 @@
 package dev.hedgerow.simulation.graph;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.simulation.InvariantViolation;
@@ -49,7 +49,8 @@ final class GraphWorkload implements Workload {
     }
 
     private static LoadRequest.Limits loads(long transactionBytes) {
-        return new LoadRequest.Limits(LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
+        return new LoadRequest.Limits(
+                LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
     }
 
     @Override

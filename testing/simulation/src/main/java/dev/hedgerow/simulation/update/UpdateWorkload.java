@@ -1,8 +1,8 @@
 package dev.hedgerow.simulation.update;
 
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
@@ -51,7 +51,9 @@ final class UpdateWorkload implements Workload {
         machine = new Machine(world, scenario.syncLies(), JUMP);
         // in some runs every statement is too large for one transaction, and uses a bulk load
         int transactionBytes = world.random().nextInt(4) == 0 ? -1 : 1_000_000;
-        loads = new LoadRequest.Limits(LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
+        loads =
+                new LoadRequest.Limits(
+                        LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
         int count = world.random().nextInt(2, 5);
         for (int client = 0; client < count; client++) {
             clients.add(new UpdateClient(history, world.random()));

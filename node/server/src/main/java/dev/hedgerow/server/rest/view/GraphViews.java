@@ -1,12 +1,12 @@
 package dev.hedgerow.server.rest.view;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;

@@ -53,7 +53,8 @@ public final class QueryViews {
                 check.update(),
                 check.problems().stream()
                         .map(each ->
-                                new QueryResult.QueryProblem(each.start(), each.end(), each.message()))
+                                new QueryResult.QueryProblem(
+                                        each.start(), each.end(), each.message()))
                         .toList());
     }
 

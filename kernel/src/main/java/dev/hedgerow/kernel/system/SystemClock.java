@@ -1,5 +1,8 @@
-package dev.hedgerow.kernel;
+package dev.hedgerow.kernel.system;
 
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -13,7 +16,7 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks of this machine. */
-final class SystemClock implements Clock {
+public final class SystemClock implements Clock {
     @Override
     public Instant instant() {
         return Instant.now();

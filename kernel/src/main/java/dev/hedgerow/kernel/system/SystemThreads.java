@@ -1,5 +1,6 @@
-package dev.hedgerow.kernel;
+package dev.hedgerow.kernel.system;
 
+import dev.hedgerow.kernel.Threads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -8,7 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Starts threads of the JDK. */
-final class SystemThreads implements Threads {
+public final class SystemThreads implements Threads {
     /** Native parsers recurse deeply. Pages of the stack use memory only when they are touched. */
     private static final long STACK_BYTES = 16L << 20;
 

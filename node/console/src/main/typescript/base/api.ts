@@ -1,0 +1,1517 @@
+// Generated from openapi.yaml by GeneratedFilesTest. Change the records in node/api instead.
+
+export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
+
+/** An access key for the DynamoDB API. */
+export interface AccessKey {
+    id: string;
+    /** Only the first response to the request contains it */
+    secret?: string;
+    name: string;
+    tables: string[];
+    actions: string[];
+    issuer: string;
+    createdAt: string;
+    expiresAt?: string;
+}
+
+/** A claim, or its renewal when the request has a token. */
+export interface AcquireLock {
+    /** Names the activity. The same holder can take the lock again. */
+    holder?: string;
+    leaseMs?: number;
+}
+
+/** A backup on the node's machine, and the newest transaction in it. */
+export interface Backup {
+    folder: string;
+    /** The newest transaction in the backup */
+    commit: string;
+    at: string;
+    bytes: number;
+}
+
+/** An operation for which another one waits. */
+export interface Blocker {
+    id: string;
+    kind: string;
+}
+
+/** A branch and its head. Every branch except the first has its parent and the commit at which it starts. */
+export interface Branch {
+    graph: string;
+    name: string;
+    /** The head of the branch */
+    commit: string;
+    /** The parent branch */
+    parent?: string;
+    createdAt?: string;
+    /** The commit of the parent at which the branch starts */
+    forkedAt?: string;
+    /** Whether only merges of reviews change it */
+    protected: boolean;
+    /** The number of commits that the parent does not contain, at most 1,000 */
+    ahead: number;
+    /** The number of commits of the parent that the branch does not contain, at most 1,000 */
+    behind: number;
+    /** Its newest commit */
+    last?: Commit;
+    /** What the caller may do */
+    may: ("write" | "merge")[];
+}
+
+/** A page of branches. `next` is the position of the next page, empty on the last one. */
+export interface BranchPage {
+    graph: string;
+    branches: Branch[];
+    next?: string;
+}
+
+/** The maximum number of graphs, and the disk and memory of an instance. */
+export interface Capacity {
+    graphs: number;
+    bytes: number;
+    memoryBytes: number;
+}
+
+/** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. */
+export interface Change {
+    op: "insert" | "update" | "delete";
+    type?: string;
+    edge?: string;
+    key?: Json;
+    from?: Json;
+    to?: Json;
+    before?: Record<string, Json>;
+    data?: Record<string, Json>;
+}
+
+/** A request to change a branch. */
+export interface ChangeBranch {
+    protected: boolean;
+}
+
+/** A request to change the schemas of many graphs. */
+export interface ChangeGraphs {
+    /** A pattern of names, in which `*` stands for any characters */
+    graphs: string;
+    /** The text of a .pg file */
+    schema: string;
+    /** The file name in error messages */
+    file?: string;
+    /** For a plan, `next` of the previous page */
+    after?: string;
+}
+
+/** A request to change the leader. */
+export interface ChangeLeader {
+    node: string;
+    group?: number;
+}
+
+/** A change of a release. */
+export interface ChangeRelease {
+    /** `promote`, `rollback` or `follow` */
+    action: "promote" | "rollback" | "follow";
+    /** `main` when absent */
+    branch?: string;
+    /** For `promote`; the newest one when absent */
+    commit?: string;
+}
+
+/** A request to change a schema. */
+export interface ChangeSchema {
+    /** The text of a .pg file */
+    schema: string;
+    /** A branch. Default: `main`. */
+    on?: string;
+    /** The file name in error messages */
+    file?: string;
+    /** The change is refused if the branch follows another version */
+    ifVersion?: number;
+}
+
+/** A row with the same key and other values in both results. */
+export interface ChangedRow {
+    from: Json[];
+    to: Json[];
+}
+
+/** A request to check a query without running it. */
+export interface CheckQuery {
+    cypher: string;
+    /** A view. Default: `main`. */
+    at?: string;
+}
+
+/** The reason for a review that ends without a merge. */
+export interface CloseReview {
+    reason?: string;
+}
+
+/** A cluster with its members. */
+export interface Cluster {
+    id: string;
+    members: Member[];
+}
+
+/** A column's name and its Cypher type; `ANY` when its values have several. */
+export interface Column {
+    name: string;
+    type: string;
+}
+
+/** Decisions about a column. */
+export interface ColumnChoice {
+    /** The property */
+    name?: string;
+    /** Its type in the schema language */
+    type?: string;
+    /** For a column with references, the type of the relationships */
+    edge?: string;
+    leftOut?: boolean;
+}
+
+/** One commit of a branch. */
+export interface Commit {
+    commit: string;
+    branch: string;
+    /** The head of the merged branch */
+    mergedFrom?: string;
+    at: string;
+    actor: string;
+    message: string;
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+}
+
+/** A page of commits of a branch, newest first. `next` is the position of the next page, with older commits. */
+export interface CommitPage {
+    graph: string;
+    branch: string;
+    commits: Commit[];
+    next?: string;
+}
+
+/** A request to compare the results of queries on two versions. */
+export interface Compare {
+    /** Names of queries of the graph. Default: its checks and watched queries, as `into` has them. */
+    queries?: string[];
+    /** A query, instead of `queries` */
+    cypher?: string;
+    /** For `cypher` */
+    parameters?: Record<string, Json>;
+    /** The first version, a view. Default: `into` of the merge, else `main`. */
+    from?: string;
+    /** The second version: a view, or an object with `merge` or `review` */
+    to: CompareTarget;
+    /** The maximum number of rows in each list */
+    limit?: number;
+}
+
+/** A merge that is not made. */
+export interface CompareMerge {
+    from: string;
+    /** Default: `main` */
+    into?: string;
+    resolutions?: ConflictChoice[];
+}
+
+/** A view as text, or an object with the result of a merge or review. */
+export type CompareTarget = string | {
+    view?: string;
+    merge?: CompareMerge;
+    /** The merge that a review asks for */
+    review?: string;
+};
+
+/** The results of one query on two versions of a graph: a line of the response. */
+export interface Comparison {
+    /** The name of the graph's query */
+    query?: string;
+    /** `saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind?: "saved" | "watched" | "check";
+    /** The newest commit of the first version */
+    fromCommit: string;
+    /** For a merge, the head of `into` */
+    toCommit: string;
+    /** For a merge, the head of `from` */
+    mergedCommit?: string;
+    columns: string[];
+    fromRows: number;
+    toRows: number;
+    /** The numbers of added (`inserted`), changed (`updated`) and removed (`deleted`) rows */
+    counts: Counts;
+    /** The first of these rows */
+    added: Json[][];
+    /** The first of these rows */
+    removed: Json[][];
+    /** Rows that have the same first columns in both results, and other values */
+    changed: ChangedRow[];
+    /** Whether a list does not have all rows, or a result has more than 100,000 rows, which are not compared */
+    truncated: boolean;
+    /** For both results */
+    ms: number;
+    /** Why the query has no result, as in the response of a failed request */
+    problem?: Problem;
+}
+
+/** A conflict: both branches changed the same row or property in different ways. */
+export interface Conflict {
+    /** The id of the conflict: the row, and the property after a dot */
+    id: string;
+    /** The row. Repeat it in a resolution. */
+    entity: string;
+    /** The kind of conflict */
+    kind: string;
+    property?: string;
+    /** The state before both changes */
+    base: ConflictSide;
+    /** The branch that gets the merge */
+    ours: ConflictSide;
+    /** The merged branch */
+    theirs: ConflictSide;
+    /** Of the three values. A decision of a review applies while it stays the same. */
+    digest: string;
+    problem: string;
+}
+
+/** The choice for a conflict. */
+export interface ConflictChoice {
+    conflict: string;
+    take?: "ours" | "theirs" | "base";
+    value?: Json;
+}
+
+/** One side of a conflict: the state before both changes, the branch that gets the merge (`ours`), or the merged branch (`theirs`). It has the commit that set the value, if that is known, also if a merge brought it to the branch. */
+export interface ConflictSide {
+    /** The value, or all properties of a row; null if there is none */
+    value: Json;
+    commit?: string;
+    actor?: string;
+    at?: string;
+    message?: string;
+}
+
+/** The numbers of inserted, updated and deleted rows of one type. */
+export interface Counts {
+    inserted: number;
+    updated: number;
+    deleted: number;
+}
+
+/** A request to create a backup. */
+export interface CreateBackup {
+    /** An absolute path that does not exist yet */
+    folder: string;
+}
+
+/** A request to create a branch. */
+export interface CreateBranch {
+    name: string;
+    /** A view. Default: `main`. */
+    from?: string;
+}
+
+/** A request to create a graph. */
+export interface CreateGraph {
+    name: string;
+    /** The text of a .pg file */
+    schema: string;
+    /** The file name in error messages. Default: the name with `.pg`. */
+    file?: string;
+}
+
+/** A request to create a key. */
+export interface CreateKey {
+    /** The holder of the key */
+    name: string;
+    /** Names of tables, or prefixes followed by `*`. Default: all tables. An empty list means none. */
+    tables?: string[];
+    /** Actions of DynamoDB, or `read`, `write` and `admin`. Default: `read`. An empty list means none. */
+    actions?: string[];
+    /** Default: never expires */
+    validSeconds?: number;
+}
+
+/** A request to create a token. */
+export interface CreateToken {
+    /** The actor of commits and operations */
+    name: string;
+    /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
+    right?: "read" | "write" | "administer";
+    /** Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none. */
+    graphs?: string[];
+    /** The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none. */
+    branches?: string;
+    /** Default: never expires */
+    validSeconds?: number;
+}
+
+/** A decision about a conflict; `take: none` withdraws it. */
+export interface DecideConflict {
+    /** The id of the conflict */
+    conflict: string;
+    /** That of the conflict as you saw it */
+    digest: string;
+    /** `none` withdraws the decision */
+    take?: "ours" | "theirs" | "base" | "none";
+    /** A value, instead of `take` */
+    value?: Json;
+}
+
+/** Decisions about conflicts. */
+export interface DecideReview {
+    resolutions: DecideConflict[];
+}
+
+/** A decision about a conflict. */
+export interface Decision {
+    /** `ours`, `theirs`, `base` or `value` */
+    take: "ours" | "theirs" | "base" | "value";
+    /** The value instead of a side */
+    value?: Json;
+    actor: string;
+    at: string;
+}
+
+/** One commit of a feed, with its changed rows. */
+export interface Delta {
+    commit: string;
+    at: string;
+    actor: string;
+    message: string;
+    changes: Change[];
+}
+
+/** The difference between two views. */
+export interface Diff {
+    graph: string;
+    from: string;
+    to: string;
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+    /** Whether `counts` is complete. It is not if more than 250,000 rows differ. */
+    counted: boolean;
+    /** Nodes before edges, ordered by type and key */
+    changes: Change[];
+    /** Whether there are more changes after this page */
+    truncated: boolean;
+    /** The `after` of the next page; absent on the last one */
+    next?: string;
+}
+
+/** An edge type between two node types. */
+export interface EdgeType {
+    name: string;
+    key: string[];
+    properties: Property[];
+    description?: string;
+    from: string;
+    to: string;
+}
+
+/** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
+export interface Feed {
+    graph: string;
+    branch: string;
+    commits: Delta[];
+    /** The `after` of the next request */
+    next: string;
+}
+
+/** Decisions about a file. */
+export interface FileChoice {
+    /** The type of the rows */
+    type?: string;
+    /** Whether the rows are nodes, also if each only connects two others */
+    node?: boolean;
+    /** The columns that identify a row */
+    key?: string[];
+    columns?: Record<string, ColumnChoice>;
+}
+
+/** A search by property values. */
+export interface FindRequest {
+    /** A node type, an edge type or an interface */
+    type: string;
+    /** The values of properties, as in a row. `null` finds rows without a value. */
+    where?: Record<string, Json>;
+    /** A view. Default: `main`. */
+    at?: string;
+    limit?: number;
+    /** `next` of the previous page */
+    after?: Record<string, Json>;
+}
+
+/** A page, in the order of the keys. */
+export interface Found {
+    graph: string;
+    branch: string;
+    commit: string;
+    /** Either nodes or edges */
+    rows: FoundRow[];
+    /** The position of the next page. Absent on the last page. */
+    next?: Record<string, Json>;
+}
+
+/** A node, which has a type, a key and an id, or an edge, which has its type as `edge` and the keys of its ends. */
+export interface FoundRow {
+    type?: string;
+    edge?: string;
+    from?: Json;
+    to?: Json;
+    key: Json;
+    id?: string;
+    /** The commit that wrote it */
+    version: string;
+    properties: Record<string, Json>;
+}
+
+/** The commit that readers of a branch see, compared with its newest commit. */
+export interface Freshness {
+    /** `behind` when a release is pinned and the branch has newer commits */
+    state: "fresh" | "behind";
+    /** The newest commit */
+    head: string;
+    headAt: string;
+    /** The commit that readers see */
+    visible: string;
+    visibleAt: string;
+    /** How many commits readers do not see, at most 1,000 */
+    commits: number;
+    /** The age of the oldest commit that readers do not see */
+    lagMs: number;
+}
+
+/** A graph with its default branch, row counts and last operation. */
+export interface Graph {
+    id: string;
+    name: string;
+    tenant: string;
+    createdAt: string;
+    schemaVersion: number;
+    /** The default branch */
+    branch: string;
+    /** The head of the default branch */
+    commit: string;
+    /** The number of nodes or edges by type */
+    counts: Record<string, number>;
+    freshness?: Freshness;
+    lastOperation?: Operation;
+}
+
+/** A page of graphs. `next` is the position of the next page, empty on the last one. */
+export interface GraphPage {
+    graphs: Graph[];
+    next?: string;
+}
+
+/** The graphs with the same plan. Without steps and refusals, they have the schema already. */
+export interface GraphPlan {
+    steps: string[];
+    refusals: Violation[];
+    /** Their names */
+    graphs: string[];
+}
+
+/** The plans of a page of graphs. `next` is the position of the next page. */
+export interface GraphPlans {
+    plans: GraphPlan[];
+    /** The `after` of the next page; absent on the last one */
+    next?: string;
+}
+
+/** A query that belongs to a graph and is versioned with its branches. */
+export interface GraphQuery {
+    name: string;
+    /** `saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind: "saved" | "watched" | "check";
+    cypher: string;
+    parameters: Record<string, Json>;
+    description?: string;
+    /** The commit that saved it */
+    commit: string;
+}
+
+/** Queries at a commit, ordered by name. `next` is the position of the next page. */
+export interface GraphQueryPage {
+    graph: string;
+    commit: string;
+    queries: GraphQuery[];
+    next?: string;
+}
+
+/** A Raft group. */
+export interface Group {
+    group: number;
+    /** Grows with every election */
+    term: number;
+    /** The index of the newest committed log entry */
+    committed: number;
+    replicas: Replica[];
+}
+
+/** Whether the node is alive or accepts requests, and the checks that decide it. */
+export interface Health {
+    status: "alive" | "ready";
+    checks?: HealthCheck[];
+}
+
+/** The result of one check. */
+export interface HealthCheck {
+    name: string;
+    ok: boolean;
+    /** The problem; empty when there is none */
+    detail: string;
+}
+
+/** A request for a proposal. */
+export interface ImportChoices {
+    /** A graph that gets the rows */
+    graph?: string;
+    /** Decisions by the name of the file */
+    files?: Record<string, FileChoice>;
+    /** Which of several rows with the same key counts */
+    repeated?: "FIRST" | "LAST";
+    /** What happens to a reference without a node: it is created with its key, or the relationship is left out */
+    missing?: "CREATE" | "SKIP";
+}
+
+/** An import whose files were deleted. */
+export interface ImportEnded {
+    /** Its id */
+    ended: string;
+}
+
+/** A file that the node has received. */
+export interface ImportFile {
+    name: string;
+    bytes: number;
+}
+
+/** A proposal, with the first rows of each file. It is not in `api`, because its parts are the records of `imports`. */
+export interface ImportProposal {
+    /** In the schema language */
+    schema: string;
+    tables: ProposedTable[];
+    problems: RowProblem[];
+    /** Files without rows */
+    unused: string[];
+    /** Cypher queries for the graph, the best ones first */
+    queries: string[];
+    samples: Record<string, Record<string, Json>[]>;
+}
+
+/** A running node. */
+export interface Instance {
+    id: string;
+    state: "joining" | "ready" | "cordoned" | "draining" | "retired" | "lost";
+    address: string;
+    zone: string;
+    tier: string;
+    capacity?: Capacity;
+    heartbeatAt?: string;
+    epoch: number;
+    volumes: string[];
+}
+
+/** A page of instances. `next` is the position of the next page, empty on the last one. */
+export interface InstancePage {
+    instances: Instance[];
+    next?: string;
+}
+
+/** What a member gives to a new node. */
+export interface JoinAnswer {
+    /** The id of the cluster */
+    cluster: string;
+    /** The certificate of the cluster's authority, in Base64 */
+    authority: string;
+    /** Of the new node, in Base64 */
+    certificate: string;
+    /** The ids of the voting members with their addresses */
+    members: Record<string, string>;
+}
+
+/** The request of a new node to a member. */
+export interface JoinRequest {
+    /** The id of the join token */
+    token: string;
+    /** The id that the new node has chosen */
+    node: string;
+    /** At which other nodes reach it, `HOST:PORT` */
+    address: string;
+    /** For its certificate, in Base64 */
+    publicKey: string;
+    /** Of the other fields with the secret of the token, in Base64 */
+    signature: string;
+}
+
+/** A token with which one node can join. */
+export interface JoinToken {
+    token: string;
+    expiresAt: string;
+}
+
+/** A page of access keys. `next` is the position of the next page, empty on the last one. */
+export interface KeyPage {
+    keys: AccessKey[];
+    next?: string;
+}
+
+/** A request to load the last proposal. */
+export interface LoadImport {
+    graph: string;
+    create?: boolean;
+    message?: string;
+}
+
+/** The result of a load, with the id of the review that it opened. */
+export interface LoadedImport {
+    written: WriteResult;
+    /** The id of the review; absent for a new graph, and if no row differs */
+    review?: string;
+}
+
+/** The materialization lock of a graph. Only its holder changes releases. */
+export interface Lock {
+    graph: string;
+    /** The present claim. It is absent when the lock is free. */
+    held?: LockClaim;
+    /** For the header `X-Materialization-Lock-Token`. Only the holder gets it. */
+    token?: string;
+}
+
+/** A claim. */
+export interface LockClaim {
+    holder: string;
+    /** The fencing token, which grows with each claim */
+    fence: number;
+    since: string;
+    /** The end of the lease, unless it is extended */
+    until: string;
+}
+
+/** A member. */
+export interface Member {
+    /** The id of its instance */
+    node: string;
+    /** For other nodes, `HOST:PORT` */
+    address: string;
+    /** `leader`, `voter`, or `learner`, which has a copy of the data and does not vote */
+    role: "leader" | "voter" | "learner";
+    /** The time since its last answer to the leader */
+    silentMillis?: number;
+}
+
+/** What a member stores. */
+export interface MemberChecksum {
+    node: string;
+    /** The timestamp at which the member was read */
+    at: string;
+    /** Rows of all graphs, tables and registries */
+    rows: number;
+    /** CRC-32C of all rows, in hexadecimal digits */
+    crc: string;
+}
+
+/** A request to merge a branch into another one. */
+export interface Merge {
+    from: string;
+    /** Default: `main` */
+    into?: string;
+    resolutions?: Resolution[];
+    /** The default for conflicts without a resolution. `manual` refuses the merge. */
+    policy?: "manual" | "ours" | "theirs";
+    /** The merge is refused if `from` has another head, so that it has no commit that you did not see */
+    ifFrom?: string;
+    /** The merge is refused if `into` has another head */
+    ifHead?: string;
+    message?: string;
+}
+
+/** The preview of a merge. With violations, the merge would be refused. */
+export interface MergePreview {
+    graph: string;
+    from: string;
+    into: string;
+    fromCommit: string;
+    intoCommit: string;
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+    changes: Change[];
+    /** What changes in the schema */
+    schema: string[];
+    /** Ordered by id */
+    conflicts: Conflict[];
+    /** The number of all conflicts */
+    inConflict: number;
+    /** The constraints that the merged rows violate. The merge is refused. */
+    violations: Violation[];
+    /** Whether there are more changes or conflicts than the response lists */
+    truncated: boolean;
+    /** The `after` of the next page of conflicts; absent on the last one */
+    next?: string;
+}
+
+/** A request to merge the branch of a review. */
+export interface MergeReview {
+    /** The merge is refused if `from` has another head */
+    ifFrom?: string;
+    /** The merge is refused if `into` has another head */
+    ifInto?: string;
+    /** Default: title and message of the review */
+    message?: string;
+    /** Why the branch is merged although a check fails */
+    reason?: string;
+}
+
+/** A request to give a graph, a table or a range to a group. It has exactly one of the three. */
+export interface MoveRange {
+    /** An existing group, or the next number for a new one */
+    group: number;
+    graph?: string;
+    table?: string;
+    /** Only these items of the table, as in a parallel scan: `0/2` is the first half */
+    segment?: string;
+    /** The first key of a range */
+    range?: string;
+}
+
+/** A mutation, which is one commit. */
+export interface Mutate {
+    /** A branch. Default: `main`. */
+    on?: string;
+    ops: Row[];
+    /** The write is refused if the branch has another head */
+    ifHead?: string;
+    message?: string;
+    return?: "diff";
+}
+
+/** A node at a commit. */
+export interface NodeAt {
+    graph: string;
+    branch: string;
+    commit: string;
+    node: FoundRow;
+}
+
+/** A commit that changed a node. */
+export interface NodeChange {
+    commit: string;
+    /** The branch of the commit */
+    branch: string;
+    at: string;
+    actor: string;
+    message: string;
+    /** The change of the node */
+    changes: Change[];
+    /** For a merge, the changes on other branches that it contains, newest first */
+    merged: NodeChange[];
+}
+
+/** A page of commits that changed one node, newest first, each with this change. */
+export interface NodeHistory {
+    graph: string;
+    branch: string;
+    commits: NodeChange[];
+    /** Whether the node keeps all of its changes; older ones can be gone */
+    complete: boolean;
+    /** The position of the next page, empty on the last one */
+    next?: string;
+}
+
+/** A node type. Nodes of a type without a key have generated ids. */
+export interface NodeType {
+    name: string;
+    key: string[];
+    properties: Property[];
+    description?: string;
+}
+
+/** A request to open a review. */
+export interface OpenReview {
+    /** The branch to merge */
+    from: string;
+    into?: string;
+    /** Default: the first line of the message */
+    title?: string;
+    message?: string;
+}
+
+/** A durable operation with its steps. */
+export interface Operation {
+    id: string;
+    kind: string;
+    state: "waiting" | "ready" | "running" | "succeeded" | "failed" | "cancelled" | "expired";
+    lane: "interactive" | "normal" | "background";
+    targets: Target[];
+    request?: Json;
+    attempt: number;
+    cancelRequested: boolean;
+    output?: Json;
+    failure?: OperationError;
+    actor: string;
+    tenant: string;
+    parent?: string;
+    createdAt: string;
+    startedAt?: string;
+    endedAt?: string;
+    steps: Step[];
+    progress?: Progress;
+    /** The earlier operations on its targets for which it waits */
+    blockedBy: Blocker[];
+}
+
+/** The reason of a failure, and the step in which it happened. */
+export interface OperationError {
+    code: string;
+    detail: string;
+    step?: string;
+    context: Record<string, string>;
+    /** What to do */
+    fix: string;
+}
+
+/** A page of operations. `next` is the position of the next page, empty on the last one. */
+export interface OperationPage {
+    operations: Operation[];
+    next?: string;
+}
+
+/** A pinned release. */
+export interface PinnedRelease {
+    commit: string;
+    /** Who promoted it */
+    actor: string;
+    since: string;
+    /** The commit that a rollback returns to */
+    previous?: string;
+}
+
+/** The volume and the instance of a graph's projection. */
+export interface Placement {
+    graph: string;
+    name: string;
+    owner: string;
+    tenant: string;
+    volume: string;
+    instance?: string;
+    parent?: string;
+    subgraph: boolean;
+    state: "reserved" | "creating" | "active" | "moving" | "deleting" | "deleted";
+    epoch: number;
+    route?: string;
+}
+
+/** A step of the last plan; steps of subqueries are indented. */
+export interface PlanStep {
+    step: string;
+    details: string;
+}
+
+/** A request to preview a merge. `limit` and `after` select conflicts. */
+export interface PreviewMerge {
+    from: string;
+    /** Default: `main` */
+    into?: string;
+    /** The preview is refused if `from` has another head */
+    ifFrom?: string;
+    /** The preview is refused if `into` has another head */
+    ifHead?: string;
+    /** The maximum number of listed conflicts */
+    limit?: number;
+    /** The `next` of the page of conflicts before */
+    after?: string;
+}
+
+/** An error, as a problem document (RFC 9457). */
+export interface Problem {
+    type: string;
+    title: string;
+    status: number;
+    /** One sentence with the place and the fix */
+    detail: string;
+    code: string;
+    /** The variables of the error */
+    context?: Record<string, Json>;
+    violations?: Violation[];
+    conflicts?: Conflict[];
+}
+
+/** The progress of the running step. A total that is absent or 0 is unknown. */
+export interface Progress {
+    done: number;
+    total?: number;
+    unit: string;
+    text: string;
+}
+
+/** A property with its type in the schema language. */
+export interface Property {
+    name: string;
+    type: string;
+    nullable: boolean;
+    description?: string;
+}
+
+/** What becomes of the files of one table. */
+export interface ProposedTable {
+    /** The names of the files */
+    files: string[];
+    rows: number;
+    /** The node type or edge type of the rows */
+    type: string;
+    /** The types at the ends of an edge; empty for nodes */
+    ends: string[];
+    /** The properties that identify a row */
+    key: string[];
+    /** The number of properties */
+    properties: number;
+    /** The columns that become properties */
+    columns: ProposedTableColumn[];
+    /** The columns with keys of other nodes */
+    references: ProposedTableReference[];
+    /** Column to the words that mean null in it */
+    nulls: Record<string, string[]>;
+    /** The columns that are not loaded */
+    leftOut: string[];
+}
+
+/** A column whose values are those of a property. */
+export interface ProposedTableColumn {
+    name: string;
+    property: string;
+    /** Of the property, in the schema language */
+    type: string;
+    /** Whether the property can be null */
+    nullable: boolean;
+}
+
+/** A column whose values name nodes. */
+export interface ProposedTableReference {
+    column: string;
+    /** The type of the edge */
+    edge: string;
+    target: string;
+    /** The number of rows with a value */
+    rows: number;
+    /** The number of values that have a node in the files or in the graph */
+    matches: number;
+}
+
+/** A Cypher query. One that changes the graph makes one commit. */
+export interface Query {
+    cypher: string;
+    parameters?: Record<string, Json>;
+    /** A view, `main` when absent */
+    at?: string;
+    /** The query fails with `behind` when its result cannot contain this commit */
+    minCommit?: string;
+    timeoutMs?: number;
+    maxRows?: number;
+    /** Whether a query that changes the graph is refused */
+    readOnly?: boolean;
+    /** The message of the commit, if the query changes the graph */
+    message?: string;
+    /** A branch. The query sees the state of the branch `at` after a merge of this one, which is not stored. */
+    merge?: string;
+    /** Names the query, so that it can be cancelled */
+    id?: string;
+}
+
+/** What a query would return and need, found without running it. */
+export interface QueryCheck {
+    /** Empty if there are problems */
+    columns: string[];
+    /** Their names without the dollar sign */
+    parameters: string[];
+    /** Whether the query changes the graph */
+    writes: boolean;
+    problems: QueryProblem[];
+}
+
+/** The first line of a streamed result. */
+export interface QueryHeader {
+    graph: string;
+    at: string;
+    commit: string;
+    columns: Column[];
+}
+
+/** The first or the last line of a streamed result. The lines between them are rows. */
+export interface QueryLine {
+    header?: QueryHeader;
+    summary?: QuerySummary;
+    /** Replaces the summary if the query fails after its first row */
+    problem?: Problem;
+}
+
+/** A problem in a range of a query, counted in UTF-16 code units. */
+export interface QueryProblem {
+    /** The offset of the first character, in UTF-16 code units */
+    start: number;
+    /** The offset after the last character */
+    end: number;
+    message: string;
+}
+
+/** The result of a query, with the commit that it read. */
+export interface QueryResult {
+    graph: string;
+    /** The view that was asked for */
+    at: string;
+    /** The newest commit that the result contains */
+    commit: string;
+    columns: Column[];
+    /** Cells in the order of the columns, as JSON values */
+    rows: Json[][];
+    /** Whether the result has more than `maxRows` rows */
+    truncated: boolean;
+    /** The changes of a query that changed the graph, as one commit */
+    written?: QueryWrites;
+    statistics: Statistics;
+}
+
+/** The last line of a streamed result. */
+export interface QuerySummary {
+    truncated: boolean;
+    written?: QueryWrites;
+    statistics: Statistics;
+}
+
+/** What a query changed, as one commit. */
+export interface QueryWrites {
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+    /** Whether an earlier request with the same `Idempotency-Key` made the changes. Then there are no rows. */
+    replayed: boolean;
+}
+
+/** An interval of keys. */
+export interface Range {
+    /** The first key */
+    from: string;
+    /** The first key after the range */
+    to: string;
+    /** The Raft group that owns the range */
+    group: number;
+    /** The commit that gave it to this group */
+    generation?: string;
+    /** What was moved, for example `graph shop` */
+    content?: string;
+}
+
+/** The ranges of the store in the order of their keys, and the groups that own them. */
+export interface Ranges {
+    ranges: Range[];
+    groups: Group[];
+}
+
+/** The commit that readers of a branch see. */
+export interface Release {
+    graph: string;
+    branch: string;
+    freshness: Freshness;
+    /** Absent while readers follow the newest commit */
+    release?: PinnedRelease;
+}
+
+/** The new name of a graph. */
+export interface RenameGraph {
+    name: string;
+}
+
+/** The copy of a group on one member. Its numbers are empty if the member does not answer. */
+export interface Replica {
+    node: string;
+    address: string;
+    /** As in `Member` */
+    role: "leader" | "voter" | "learner";
+    /** The committed log entries that it has not applied */
+    behind?: number;
+    /** The approximate size of the member's storage for all groups */
+    bytes?: number;
+}
+
+/** The resolution of one conflict. */
+export interface Resolution {
+    entity: string;
+    property?: string;
+    take?: "ours" | "theirs" | "base";
+    /** A value, instead of `take` */
+    value?: Json;
+}
+
+/** A request to restore a branch. */
+export interface Restore {
+    /** A commit in the history of the branch, or a time */
+    at: string;
+    /** The branch to restore. Default: `main`. */
+    on?: string;
+    /** The restore is refused if the branch has another head */
+    ifHead?: string;
+    message?: string;
+    /** Whether to write nothing and list the first 1,000 changes */
+    preview?: boolean;
+}
+
+/** A message for the author. */
+export interface ReturnReview {
+    /** What the author should change */
+    message: string;
+}
+
+/** A request to merge a branch, which waits for a caller who may. */
+export interface Review {
+    id: string;
+    graph: string;
+    from: string;
+    into: string;
+    title: string;
+    message: string;
+    /** Who asked for the merge */
+    author: string;
+    createdAt: string;
+    /** The newest commit of `from` when the author asked */
+    commit: string;
+    /** `open`, `returned`, `merged` or `closed` */
+    state: "open" | "returned" | "merged" | "closed";
+    /** The last time that a reviewer gave it back to its author */
+    returned?: ReviewReturn;
+    /** What the merge would do now, with the stored decisions. Absent if the review has ended or a branch was deleted, while the node is too busy, and for the last reviews of a list that takes long. */
+    effect?: ReviewEffect;
+    /** Who merged or closed it */
+    endedBy?: string;
+    endedAt?: string;
+    /** Why it was closed without a merge */
+    reason?: string;
+    /** The commit of the merge */
+    merged?: string;
+}
+
+/** A conflict, and the decision that applies to its present values. */
+export interface ReviewConflict {
+    conflict: Conflict;
+    decision?: Decision;
+}
+
+/** A page of the conflicts of a review. */
+export interface ReviewConflictPage {
+    graph: string;
+    fromCommit: string;
+    intoCommit: string;
+    conflicts: ReviewConflict[];
+    /** The number of all conflicts, with and without a decision */
+    total: number;
+    /** The position of the next page, empty on the last one */
+    next?: string;
+}
+
+/** What the merge of a review would do now, with its decisions. */
+export interface ReviewEffect {
+    /** The head of `from`; send it as `ifFrom` */
+    fromCommit: string;
+    /** The head of `into`; send it as `ifInto` */
+    intoCommit: string;
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+    /** The number of conflicts without a decision that applies */
+    openConflicts: number;
+    /** Why the merge would be refused otherwise */
+    violations: Violation[];
+    /** Checks of `into` that have rows on the result, or cannot run on it */
+    failedChecks: string[];
+    /** How the merge changes the schema */
+    schema: SchemaChange[];
+    /** Names of the graph's queries that run now, and would fail after the merge */
+    brokenQueries: string[];
+}
+
+/** A page of reviews, newest first. `next` is the position of the next page. */
+export interface ReviewPage {
+    graph: string;
+    reviews: Review[];
+    next?: string;
+}
+
+/** The message of a reviewer to the author. */
+export interface ReviewReturn {
+    actor: string;
+    at: string;
+    message: string;
+}
+
+/** A revoked key. */
+export interface RevokedKey {
+    id: string;
+    name: string;
+}
+
+/** A revoked token. */
+export interface RevokedToken {
+    id: string;
+    name: string;
+}
+
+/** One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`. */
+export interface Row {
+    /** Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row. */
+    op?: "insert" | "upsert" | "merge" | "update" | "delete";
+    type?: string;
+    edge?: string;
+    id?: string;
+    /** The key of the source node. A composite key is an array. */
+    from?: Json;
+    /** The key of the target node. A composite key is an array. */
+    to?: Json;
+    /** The write is refused if another commit changed the row since */
+    ifVersion?: string;
+    /** The properties. To delete a node, those of its key. */
+    data?: Record<string, Json>;
+    /** Only in a mutation, with `update` or `delete`: changes all rows of the type that have these values */
+    where?: Record<string, Json>;
+}
+
+/** Rows that cannot be loaded as they are, and what happens to them. */
+export interface RowProblem {
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES";
+    /** The names of the files */
+    table: string;
+    /** The column, or the columns of a key */
+    column: string;
+    /** The type whose key the column has; for numbers in doubt the type of the property */
+    type: string;
+    /** The number of rows */
+    rows: number;
+    /** The number of nodes that these rows refer to and that get only a key */
+    created: number;
+    /** Some values, each with its place */
+    examples: string[];
+}
+
+/** The queries that run now, the oldest first. */
+export interface RunningQueries {
+    queries: RunningQuery[];
+}
+
+/** A query. */
+export interface RunningQuery {
+    id: string;
+    /** Absent when the graph was deleted */
+    graph?: string;
+    /** The first 1,000 characters */
+    cypher: string;
+    since: string;
+    /** The branch that the query changes; absent for a query that only reads */
+    changes?: string;
+}
+
+/** A query of the graph. */
+export interface SaveGraphQuery {
+    /** A query that only reads */
+    cypher: string;
+    /** JSON values; `{"$date": "2026-01-31"}` is a date */
+    parameters?: Record<string, Json>;
+    /** `saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind?: "saved" | "watched" | "check";
+    description?: string;
+}
+
+/** A graph's schema at a commit. */
+export interface Schema {
+    graph: string;
+    branch: string;
+    commit: string;
+    version: number;
+    /** In the schema language */
+    text: string;
+    nodes: NodeType[];
+    edges: EdgeType[];
+    /** The number of nodes or edges by type */
+    counts?: Record<string, number>;
+}
+
+/** One change of the schema. */
+export interface SchemaChange {
+    /** `add`, `change` or `remove` */
+    kind: "add" | "change" | "remove";
+    /** As in the plan of a schema */
+    change: string;
+    /** What it does to existing rows and queries */
+    effect: string;
+}
+
+/** The migration of a branch to a schema. */
+export interface SchemaPlan {
+    graph: string;
+    branch: string;
+    /** The version that the branch follows */
+    version: number;
+    /** The version after the migration */
+    result: number;
+    /** The steps of the migration. Empty if nothing changes. */
+    steps: string[];
+    /** The reasons why the migration is impossible */
+    refusals: Violation[];
+    /** Executes the migration, after a request to apply it */
+    operation?: Operation;
+}
+
+/** The caller and its permissions. */
+export interface Self {
+    name: string;
+    tenant: string;
+    /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
+    right: "read" | "write" | "administer";
+    graphs?: string[];
+    branches?: string;
+}
+
+/** A session of a browser, whose secret is only in its cookie. */
+export interface Session {
+    expiresAt: string;
+}
+
+/** A request to sign in, with either a one-time code or an access token. */
+export interface SignIn {
+    code?: string;
+    token?: string;
+}
+
+/** The queries that a node has run since its start, by their text. */
+export interface SlowQueries {
+    queries: SlowQuery[];
+    /** The position of the next page, empty on the last one */
+    next?: string;
+}
+
+/** Queries with the same text. */
+export interface SlowQuery {
+    /** Absent when it was deleted */
+    graph?: string;
+    /** The text, with `?` for each value */
+    cypher: string;
+    count: number;
+    /** How many ended without a result, for example at their deadline */
+    failures: number;
+    /** The milliseconds that one half exceeds */
+    p50Ms: number;
+    /** The milliseconds that one of a hundred exceeds */
+    p99Ms: number;
+    totalMs: number;
+    /** The most memory for rows that one kept */
+    memoryBytes: number;
+    lastAt: string;
+    plan: PlanStep[];
+}
+
+/** The time to run the query, and from request to response. */
+export interface Statistics {
+    rows: number;
+    /** The time to run the query */
+    executeMs: number;
+    /** The time from the validated request to the response, with waits */
+    totalMs: number;
+}
+
+/** A step with its state (`running`, `done` or `failed`) and duration. */
+export interface Step {
+    name: string;
+    state: "running" | "done" | "failed";
+    startedAt?: string;
+    endedAt?: string;
+    ms?: number;
+}
+
+/** An object on which the operation works. */
+export interface Target {
+    kind: string;
+    id: string;
+    mode: "exclusive" | "shared";
+    /** The name of the graph, while it exists */
+    name?: string;
+}
+
+/** An access token. */
+export interface Token {
+    id: string;
+    /** The secret. Only the first response to the request contains it. */
+    token?: string;
+    name: string;
+    tenant: string;
+    /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
+    right: "read" | "write" | "administer";
+    /** The graphs that the token sees, as far as they exist. Absent: all graphs. */
+    graphs?: string[];
+    branches?: string;
+    issuer: string;
+    createdAt: string;
+    expiresAt?: string;
+}
+
+/** A page of tokens. `next` is the position of the next page, empty on the last one. */
+export interface TokenPage {
+    tokens: Token[];
+    next?: string;
+}
+
+/** The versions of the node and its parts. */
+export interface Version {
+    version: string;
+    java: string;
+    /** The storage engine */
+    storage: string;
+    startedAt: string;
+}
+
+/** One problem in an input. */
+export interface Violation {
+    /** The position as the user knows it: `file:line:column`, `row 12`, a property */
+    place: string;
+    /** What is wrong and what was expected, one sentence without a full stop */
+    problem: string;
+    /** What to do, or empty when the problem says it */
+    fix?: string;
+}
+
+/** A volume: storage for the files of graphs. One instance at a time can attach it. */
+export interface Volume {
+    /** Absent while the usage is unknown, as `usedBytes` */
+    sizeBytes?: number;
+    usedBytes?: number;
+    id: string;
+    state: "available" | "claimed" | "attaching" | "attached" | "detaching" | "lost" | "retired";
+    expanding: boolean;
+    zone: string;
+    tier: string;
+    graphs: number;
+    slots: number;
+    instance?: string;
+    epoch: number;
+}
+
+/** A page of volumes. `next` is the position of the next page, empty on the last one. */
+export interface VolumePage {
+    volumes: Volume[];
+    next?: string;
+}
+
+/** The result of a write: its commit and the changed rows. */
+export interface WriteResult {
+    graph: string;
+    branch: string;
+    commit: string;
+    /** The numbers of inserted, changed and deleted rows by type */
+    counts: Record<string, Counts>;
+    /** Whether this is the first response to a repeated request */
+    replayed: boolean;
+    /** Whether this is a preview. `commit` is then the head. */
+    preview?: boolean;
+    /** The changed rows, if the request asked for them */
+    diff?: Change[];
+    /** For a load, the number of rows read, also rows without a change */
+    read?: number;
+}
