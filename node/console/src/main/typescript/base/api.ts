@@ -221,7 +221,7 @@ export interface CompareMerge {
 export type CompareTarget = string | {
     view?: string;
     merge?: CompareMerge;
-    /** The merge that a review asks for */
+    /** The merge that a review asks for, with its decisions */
     review?: string;
 };
 
@@ -590,16 +590,18 @@ export interface ImportFile {
     bytes: number;
 }
 
-/** A proposal, with the first rows of each file. It is not in `api`, because its parts are the records of `imports`. */
+/** A proposal, with the first rows of each file. */
 export interface ImportProposal {
     /** In the schema language */
     schema: string;
     tables: ProposedTable[];
+    /** Rows that cannot be loaded as they are */
     problems: RowProblem[];
     /** Files without rows */
     unused: string[];
     /** Cypher queries for the graph, the best ones first */
     queries: string[];
+    /** The first rows of each file */
     samples: Record<string, Record<string, Json>[]>;
 }
 

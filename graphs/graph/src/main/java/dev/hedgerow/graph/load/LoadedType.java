@@ -13,6 +13,7 @@ import dev.hedgerow.store.Tuple;
 /** State of a bulk load for one type. */
 public final class LoadedType {
 
+    /** The first element of a sorted key: nodes sort before edges. */
     static final int NODE = 0;
 
     static final int EDGE = 1;

@@ -1450,7 +1450,7 @@ components:
       additionalProperties: false
     CompareTarget:
       description: "A view as text, or an object with the result of a merge or review."
-      oneOf: [{type: string}, {type: object, properties: {view: {type: string}, merge: {$ref: "#/components/schemas/CompareMerge"}, review: {type: string, description: "The merge that a review asks for"}}, additionalProperties: false}]
+      oneOf: [{type: string}, {type: object, properties: {view: {type: string}, merge: {$ref: "#/components/schemas/CompareMerge"}, review: {type: string, description: "The merge that a review asks for, with its decisions"}}, additionalProperties: false}]
     Comparison:
       description: "The results of one query on two versions of a graph: a line of the response."
       type: object
@@ -1785,16 +1785,16 @@ components:
         name: {type: string}
         bytes: {type: integer}
     ImportProposal:
-      description: "A proposal, with the first rows of each file. It is not in `api`, because its parts are the records of `imports`."
+      description: "A proposal, with the first rows of each file."
       type: object
       required: [schema, tables, problems, unused, queries, samples]
       properties:
         schema: {type: string, description: "In the schema language"}
         tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
-        problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}}
+        problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "Rows that cannot be loaded as they are"}
         unused: {type: array, items: {type: string}, description: "Files without rows"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
-        samples: {type: object, additionalProperties: {type: array, items: {type: object}}}
+        samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file"}
     Instance:
       description: "A running node."
       type: object

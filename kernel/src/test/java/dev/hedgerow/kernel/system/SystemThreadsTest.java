@@ -1,8 +1,8 @@
-package dev.hedgerow.kernel;
+package dev.hedgerow.kernel.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.kernel.system.SystemThreads;
+import dev.hedgerow.kernel.Threads;
 import java.util.HashSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
