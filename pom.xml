@@ -47,10 +47,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <format>check</format>
-    <!-- the tests of a module that run a second time, on a follower of the replicated store -->
-    <replicated.tests>none</replicated.tests>
-    <!-- most tests end before the optimising compiler has paid for its processor time -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
     <dep.awssdk>2.54.15</dep.awssdk>
     <dep.elytron>2.6.4.Final</dep.elytron>
     <dep.esbuild>0.25.10</dep.esbuild>
@@ -60,6 +57,7 @@
     <dep.archunit>1.5.0</dep.archunit>
     <dep.assertj>3.27.7</dep.assertj>
     <dep.jackson>3.3.1</dep.jackson>
+    <dep.jacoco>0.8.16</dep.jacoco>
     <dep.mcp>2.2.0</dep.mcp>
     <dep.snappy>1.1.10.8</dep.snappy>
     <dep.zstd>1.5.7-6</dep.zstd>
@@ -82,6 +80,8 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${dep.assertj}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${dep.archunit}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${dep.archunit}</version></dependency>
+      <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${dep.jacoco}</version><classifier>runtime</classifier></dependency>
+      <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${dep.jacoco}</version><classifier>nodeps</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${dep.errorprone}</version></dependency>
@@ -203,18 +203,11 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- For IDEs, which take the options from here. ./hedgerow test has its own runner (testing/harness). -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-ea -Xmx1g -XX:+UseSerialGC ${test.compiler} -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/dist/tools/test-logging.properties -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
-          <!-- a module's tests that hang are a failure, too -->
-          <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.timeout.default = 8 m
-              junit.jupiter.execution.timeout.threaddump.enabled = true
-            </configurationParameters>
-          </properties>
+          <argLine>"@${harness}/jvm.options" "-Djava.util.logging.config.file=${harness}/logging.properties"</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -253,6 +246,12 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>test-classpath</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/test.classpath</outputFile></configuration>
+          </execution>
           <execution>
             <id>declared-is-used</id>
             <goals><goal>analyze-only</goal></goals>
@@ -300,28 +299,6 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></path>
               </annotationProcessorPaths>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>replicated</id>
-      <activation><property><name>!test</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>replicated</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <includes><include>${replicated.tests}</include></includes>
-                  <reportNameSuffix>replicated</reportNameSuffix>
-                  <systemPropertyVariables><store>replicated</store></systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

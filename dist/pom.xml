@@ -9,10 +9,6 @@
   </parent>
   <artifactId>dist</artifactId>
   <packaging>pom</packaging>
-  <properties>
-    <!-- `dir` for running from the clone; -Ddist.format=tar.gz makes the archive of a release. -->
-    <dist.format>dir</dist.format>
-  </properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId></dependency>
@@ -29,6 +25,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- libraries of earlier builds would stay on the class path -->
+                <delete dir="${project.build.directory}/hedgerow"/>
                 <!-- Linux with glibc on x86-64 and arm64, and macOS, which no longer runs on x86-64 -->
                 <zip destfile="${project.build.directory}/native/rocksdbjni-${dep.rocksdb}.jar">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}"
@@ -65,8 +63,7 @@
               <finalName>hedgerow</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
+              </configuration>
           </execution>
         </executions>
       </plugin>

@@ -8,9 +8,6 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>dynamodb</artifactId>
-  <properties>
-    <replicated.tests>EventLoopRequestTest, *ItemTest, *ItemsTest, Transact*Test, Batch*Test, Stream*Test</replicated.tests>
-  </properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>

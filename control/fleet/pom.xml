@@ -9,10 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>fleet</artifactId>
-  <properties>
-    <replicated.tests>*Test</replicated.tests>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>

@@ -9,10 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>operations</artifactId>
-  <properties>
-    <replicated.tests>TakeoverTest, ListsTest</replicated.tests>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>

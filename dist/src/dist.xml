@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>dist</id>
-  <formats><format>${dist.format}</format></formats>
+  <formats><format>dir</format></formats>
   <includeBaseDirectory>false</includeBaseDirectory>
   <dependencySets>
     <dependencySet>
@@ -34,6 +34,10 @@
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/examples</directory>
       <outputDirectory>examples</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/systemd</directory>
+      <outputDirectory>systemd</outputDirectory>
     </fileSet>
   </fileSets>
 </assembly>

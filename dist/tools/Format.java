@@ -43,7 +43,9 @@ private static List<Path> javaSources(Path root) throws IOException {
     try (var files = Files.walk(root)) {
         return files.filter(file -> file.toString().endsWith(".java"))
                 .filter(file ->
-                        !root.relativize(file).toString().matches("(.*/)?(target|node_modules)/.*"))
+                        !root.relativize(file)
+                                .toString()
+                                .matches("(.*/)?(target|node_modules|\\.toolchain)/.*"))
                 .sorted()
                 .toList();
     }

@@ -9,10 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>query</artifactId>
-  <properties>
-    <replicated.tests>ReleasesTest, UpdateTest</replicated.tests>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>

@@ -9,10 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>graph</artifactId>
-  <properties>
-    <replicated.tests>GraphWriteTest, GraphRaceTest, BranchTest, MergeTest, LoadTest</replicated.tests>
-  </properties>
-
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>

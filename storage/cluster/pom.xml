@@ -9,11 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>cluster</artifactId>
-  <properties>
-    <!-- only the optimising compiler uses the instructions of the processor for TLS -->
-    <test.compiler/>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>

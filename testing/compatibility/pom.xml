@@ -15,7 +15,6 @@
     <dep.iceberg>1.10.0</dep.iceberg>
     <!-- what the SDK's asynchronous client brings; the node's own is another -->
     <dep.netty>4.1.137.Final</dep.netty>
-    <maven.test.skip>false</maven.test.skip>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -109,61 +108,6 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>cloudwatch</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
-        <executions>
-          <execution>
-            <id>javascript</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <workingDirectory>${project.basedir}/js</workingDirectory>
-              <executable>sh</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>cmp -s package-lock.json node_modules/of-this-lock || { npm ci --ignore-scripts --no-audit --no-fund &amp;&amp; cp package-lock.json node_modules/of-this-lock; }</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>console</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <workingDirectory>${project.basedir}/../../node/console</workingDirectory>
-              <executable>sh</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>! command -v npm || cmp -s package-lock.json node_modules/of-this-lock || { npm ci --no-audit --no-fund &amp;&amp; cp package-lock.json node_modules/of-this-lock; }</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>python</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <executable>${project.basedir}/python/install</executable>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables><HEDGEROW_JAVA_OPTS>${test.compiler}</HEDGEROW_JAVA_OPTS></environmentVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,5 +13,8 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+    <!-- The runner starts these as programs; they stay off the class path of other modules. -->
+    <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><classifier>runtime</classifier><scope>provided</scope></dependency>
+    <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><classifier>nodeps</classifier><scope>provided</scope></dependency>
   </dependencies>
 </project>

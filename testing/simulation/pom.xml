@@ -9,10 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>simulation</artifactId>
-  <properties>
-    <!-- these tests run the same code for minutes -->
-    <test.compiler/>
-  </properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
@@ -27,13 +23,4 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <!-- a simulation uses one processor, and all later modules wait for this one -->
-        <configuration><forkCount>2</forkCount></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

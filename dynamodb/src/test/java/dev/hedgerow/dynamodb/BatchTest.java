@@ -2,6 +2,7 @@ package dev.hedgerow.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.ForwardingStore;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
+@AlsoReplicated
 final class BatchTest {
     private final FaultyStore faultyStore = new FaultyStore();
     private final TestTables testTables =

@@ -3,6 +3,7 @@ package dev.hedgerow.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.testsupport.TestStores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The event loop answers requests for few items, unless they would block. */
 @Timeout(300)
+@AlsoReplicated
 final class EventLoopRequestTest {
     private static final String KEY = "{'TableName':'items','Key':{'pk':{'S':'a'}}";
     private static final String PUT = "{'TableName':'items','Item':{'pk':{'S':'a'},'n':{'N':'1'}}";

@@ -2,6 +2,7 @@ package dev.hedgerow.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
+@AlsoReplicated
 final class ItemsTest {
     private static final String KEY = "'Key':{'pk':{'S':'a'},'sk':{'N':'1'}}";
     private static final String TABLE = "'TableName':'items'";

@@ -3,6 +3,7 @@ package dev.hedgerow.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.item.StreamRecords;
+import dev.hedgerow.harness.AlsoReplicated;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
+@AlsoReplicated
 final class StreamTest {
     private static final Pattern SEQUENCE = Pattern.compile("'SequenceNumber':'([0-9]*)'");
 

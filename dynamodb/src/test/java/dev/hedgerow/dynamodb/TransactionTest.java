@@ -3,6 +3,7 @@ package dev.hedgerow.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.schema.TableCatalog;
+import dev.hedgerow.harness.AlsoReplicated;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@AlsoReplicated
 final class TransactionTest {
     private static final String COUNT_UP =
             "{'Update':{'TableName':'items','Key':{'pk':{'S':'c'},'sk':{'N':'1'}},'UpdateExpression':'ADD v :v','ExpressionAttributeValues':{':v':{'N':'%s'}}}}";

@@ -1,6 +1,11 @@
 package dev.hedgerow.kernel;
 
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
 
 /**
@@ -13,8 +18,7 @@ public record Environment(Clock clock, Threads threads, RandomGenerator random) 
      * numbers.
      */
     public static Environment system() {
-        return new Environment(
-                new SystemClock(), new SystemThreads(), new java.security.SecureRandom());
+        return new Environment(new SystemClock(), new SystemThreads(), new SecureRandom());
     }
 
     /**
@@ -23,5 +27,28 @@ public record Environment(Clock clock, Threads threads, RandomGenerator random) 
      */
     public Environment withTime(InstantSource time) {
         return new Environment(new SharedTimeClock(clock, time), threads, random);
+    }
+
+    /** A clock with wall time from another source. It waits on the clock of the machine. */
+    private record SharedTimeClock(Clock machine, InstantSource time) implements Clock {
+        @Override
+        public Instant instant() {
+            return time.instant();
+        }
+
+        @Override
+        public long nanos() {
+            return machine.nanos();
+        }
+
+        @Override
+        public void sleep(Duration duration) {
+            machine.sleep(duration);
+        }
+
+        @Override
+        public boolean await(Lock lock, Condition condition, Duration max) {
+            return machine.await(lock, condition, max);
+        }
     }
 }

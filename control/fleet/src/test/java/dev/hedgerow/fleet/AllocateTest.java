@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.hedgerow.fleet.decide.Explanation;
 import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.fleet.registry.VolumeRows;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@AlsoReplicated
 class AllocateTest {
     private TestFleet testFleet;
     private Instance node;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.fleet.decide.Explanation;
 import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.fleet.registry.VolumeRows;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@AlsoReplicated
 class AttachTest {
     private TestFleet testFleet;
     private Instance node;
@@ -112,7 +114,7 @@ class AttachTest {
     }
 
     @Test
-    void staleAttachIsRefused() {
+    void F7_staleAttachIsRefused() {
         VolumeId volume = testFleet.register(TestFleet.SMALL);
         Fleet slow =
                 testFleet.fleet(

@@ -3,6 +3,7 @@ package dev.hedgerow.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.fleet.registry.PlacementRows;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@AlsoReplicated
 class ConcurrentAllocateTest {
     private static final int THREADS = 8;
     private static final int OPERATIONS = 80;

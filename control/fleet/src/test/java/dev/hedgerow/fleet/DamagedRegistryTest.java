@@ -4,6 +4,7 @@ import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.fleet.registry.Keys;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** F11: a registry that cannot be read is never taken for an empty one. */
+@AlsoReplicated
 final class DamagedRegistryTest {
     private TestFleet testFleet;
     private Instance node;

@@ -2,6 +2,7 @@ package dev.hedgerow.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Folders with concurrent changes. */
 @Timeout(300)
+@AlsoReplicated
 class FoldersTest {
     private static final int ROUNDS = 100;
     private static final int THREADS = 4;

@@ -3,6 +3,7 @@ package dev.hedgerow.fleet;
 import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@AlsoReplicated
 class LocalVolumesTest {
     private final Ids ids = new Ids(Environment.system());
     private final InstanceId node = ids.instance();
@@ -55,7 +57,7 @@ class LocalVolumesTest {
     }
 
     @Test
-    void olderEpochIsRefused() {
+    void F7_olderEpochIsRefused() {
         InstanceId other = ids.instance();
         try (var volumes = new LocalVolumes(root)) {
             volumes.create(volume);

@@ -3,11 +3,13 @@ package dev.hedgerow.fleet;
 import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+@AlsoReplicated
 class TransitionsTest {
     @Test
     void diagramsOfTheStatesAreAsDrawn() throws IOException {

@@ -2,6 +2,7 @@ package dev.hedgerow.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -79,7 +80,7 @@ final class Fixture implements AutoCloseable {
 
     /** Runs a body that takes long or uses one thread, for fewer seeds. */
     static void play(int seeds, TestBody testBody) {
-        for (long seed : Seeds.range(seeds)) {
+        for (long seed : Seeds.range(Scale.of(seeds, seeds))) {
             var played = new SimulatedWorld(seed);
             played.play(() -> {
                 try (var fixture = new Fixture(played.node("node"))) {

@@ -2,6 +2,7 @@ package dev.hedgerow.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.record.Keys;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The pages of lists of operations. */
 @Timeout(60)
+@AlsoReplicated
 class ListsTest {
     private static final TestRequest.Type TYPE = TestRequest.Type.of("work", (_, _) -> {});
     private static final String TENANT = "small";

@@ -2,6 +2,7 @@ package dev.hedgerow.dynamodb.item;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.MemoryDisk;
 import dev.hedgerow.store.Store;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Expired tokens are deleted, and later transactions skip them in few steps. */
 @Timeout(300)
+@AlsoReplicated
 final class TransactionTokensTest {
     /** The limit of steps for one transaction with all its reads. */
     private static final long FEW = 250;

@@ -1,6 +1,7 @@
 package dev.hedgerow.dynamodb.reference;
 
 import dev.hedgerow.dynamodb.ApiResponse;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * After a different effect, the server gets our items again, so that no difference counts twice.
  */
 @EnabledIfSystemProperty(named = "peers", matches = ".+")
+@LongTier
 final class PeersTest {
     private static final Set<String> READS =
             Set.of("GetItem", "Query", "Scan", "BatchGetItem", "TransactGetItems");

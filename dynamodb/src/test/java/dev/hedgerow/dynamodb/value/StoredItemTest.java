@@ -3,6 +3,7 @@ package dev.hedgerow.dynamodb.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@AlsoReplicated
 final class StoredItemTest {
     @Test
     void storedItemIsReadWholeAndByAttribute() {

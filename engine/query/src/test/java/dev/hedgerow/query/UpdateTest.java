@@ -15,6 +15,7 @@ import dev.hedgerow.graph.LoadLimits;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queries that change a graph. */
+@AlsoReplicated
 final class UpdateTest {
     private static final String SCHEMA =
             """

@@ -8,6 +8,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two writers of one graph. The second one always writes between the reads and the commit of the
  * first one.
  */
+@AlsoReplicated
 class GraphRaceTest {
     @TempDir private Path folder;
 

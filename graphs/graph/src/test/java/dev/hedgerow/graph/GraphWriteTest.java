@@ -10,6 +10,7 @@ import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 
+@AlsoReplicated
 class GraphWriteTest {
     @TempDir private Path folder;
 

@@ -11,6 +11,7 @@ import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import java.io.ByteArrayInputStream;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.io.TempDir;
 
+@AlsoReplicated
 class LoadTest {
     private static final String FLIGHTS =
             """

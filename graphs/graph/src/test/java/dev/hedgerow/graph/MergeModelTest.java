@@ -45,7 +45,7 @@ class MergeModelTest {
         var limits = new LoadLimits(folder, large ? -1 : 15 << 20, 2_000);
         int merged = 0;
         int refused = 0;
-        for (int play = 0; play < Scale.of(40); play++) {
+        for (int play = 0; play < Scale.of(40, 40); play++) {
             Path store = folder.resolve("play" + play);
             try (var test = new TestGraph(StoreKind.MEMORY, store, SCHEMA, limits)) {
                 var run = new GraphAndModel(test, random, "seed %d play %d".formatted(seed, play));

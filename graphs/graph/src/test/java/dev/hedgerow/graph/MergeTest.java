@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
 import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeOutcome.UpToDate;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 
+@AlsoReplicated
 class MergeTest {
     private static final MergeRequest TO_MAIN = MergeRequest.of("dev", Branch.MAIN, "ann");
     private static final MergeRequest TO_DEV = MergeRequest.of(Branch.MAIN, "dev", "ann");

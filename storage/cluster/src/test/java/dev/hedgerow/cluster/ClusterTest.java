@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in one process that found and join a cluster. The REST server is a small one. */
+@SystemTier
 class ClusterTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
     private static final String LOCAL = "127.0.0.1:0";

@@ -3,6 +3,7 @@ package dev.hedgerow.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real file system of 160 MiB, in a separate mount namespace, which needs no privileges. */
 @Timeout(300)
+@SystemTier
 final class SmallDiskTest {
     private static final String MOUNT = "mount -t tmpfs -o size=160m tmpfs \"$0\"";
 

@@ -6,6 +6,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Query;
 import dev.hedgerow.client.Row;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cypher queries that try to leave the graph, on the packaged node. */
 @Timeout(300)
+@SystemTier
 class AttackTest {
     private static final String SECRET = "the-secret-of-the-host";
 

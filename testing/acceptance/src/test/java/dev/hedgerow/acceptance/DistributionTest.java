@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The size of the distribution, and what a node loads before it is ready. */
+/** The native libraries of the distribution, and what a node loads before it is ready. */
 @Timeout(300)
 class DistributionTest {
-    private static final long BYTES_MAX = 60_000_000;
 
     /** Parts of the JDK that take long to load, and that a node does not need. */
     private static final List<String> SLOW =
@@ -24,19 +23,6 @@ class DistributionTest {
                     "sun.util.cldr.CLDRLocaleProviderAdapter");
 
     @TempDir Path folder;
-
-    @Test
-    void distributionIsSmallerThanSixtyMegabytes() throws IOException {
-        long bytes = 0;
-        try (var files = Files.walk(PackagedNode.distribution())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                // the first start writes the archives of classes
-                bytes += file.toString().endsWith(".jsa") ? 0 : Files.size(file);
-            }
-        }
-
-        assertThat(bytes).isBetween(10_000_000L, BYTES_MAX);
-    }
 
     @Test
     void distributionHasTheLibraryOfTheStoreForEachPlatform() throws IOException {

@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.client.Tokens;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * size.
  */
 @Timeout(300)
+@SystemTier
 class HostileClientsTest {
     private static final int BODY_BYTES = 16 << 20;
     private static final int CLIENTS = 8;

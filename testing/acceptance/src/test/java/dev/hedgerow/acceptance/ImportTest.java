@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.client.Query;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hedgerow import} makes a graph of files, and updates it with newer ones. */
 @Timeout(300)
+@SystemTier
 class ImportTest {
     private static final Pattern QUERY = Pattern.compile("hedgerow query shop \"(.+)\"");
     private static final String REFERENCES =

@@ -12,6 +12,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Query;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is killed repeatedly while it works. */
+@SystemTier
 class KillTest {
     private static final int ROUNDS = Scale.of(10, 2);
     private static final int WRITERS = 4;

@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * A table of four times the node's heap, with a partition as large as the heap. The node ends when
  * its heap is full, so the test detects code that keeps more than single pages.
  */
+@LongTier
 final class LargeTableTest {
     private static final String HEAP = "128m";
     private static final int ITEMS = 13_000;

@@ -9,6 +9,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.client.Query;
 import dev.hedgerow.client.Tokens;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -43,6 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Agents use a packaged node with the clients of the official SDK. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class McpTest {
     private static final String SCHEMA = "node Person { name: String @key  city: String? }";
     private static final JsonMapper JSON = JsonMapper.shared();

@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.packagednode.PageExamples;
 import dev.hedgerow.packagednode.PageExamples.Example;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code ReadmeTest} in {@code compatibility} runs the examples that need a DynamoDB client.
  */
 @Timeout(300)
+@SystemTier
 final class PageExamplesTest {
     private static final Path ROOT = Repository.root();
     private static final Path FLIGHTS = PackagedNode.distribution().resolve("examples/flights");

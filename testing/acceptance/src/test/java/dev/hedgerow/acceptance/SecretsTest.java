@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.client.Tokens;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.net.URI;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets never appear in files, logs and output. */
 @Timeout(300)
+@SystemTier
 class SecretsTest {
     private static final String WRONG = "hr_wrongwrongwrongwrongwrongwrong";
 

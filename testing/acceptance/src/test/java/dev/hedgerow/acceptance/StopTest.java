@@ -6,6 +6,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.Load;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shutdown of a node. */
 @Timeout(300)
+@SystemTier
 class StopTest {
     private static final int ROWS = 60_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.acceptance.TableWriter.Transfer;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A node that is killed repeatedly while it answers requests of the DynamoDB API. */
+@SystemTier
 class TablesKillTest {
     private static final int ROUNDS = Scale.of(4, 2);
     private static final int WRITERS = 9;

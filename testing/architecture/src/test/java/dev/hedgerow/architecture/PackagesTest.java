@@ -31,6 +31,7 @@ final class PackagesTest {
             Set.of(
                     "dev.hedgerow.packagednode.PackagedCommand",
                     "dev.hedgerow.packagednode.PageExamples",
+                    "dev.hedgerow.packagednode.SystemCommand",
                     "dev.hedgerow.testsupport.Mutant",
                     "dev.hedgerow.testsupport.TestStores");
 

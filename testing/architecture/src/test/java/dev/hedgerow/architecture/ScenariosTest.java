@@ -6,8 +6,12 @@ import dev.hedgerow.harness.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -17,29 +21,41 @@ import org.junit.jupiter.api.Test;
 final class ScenariosTest {
     private static final Pattern SCENARIO = Pattern.compile("(?m)^- \\*\\*([A-Z]\\d+)\\*\\*");
 
-    /** One test can cover two scenarios: {@code G2_G8_…}. */
-    private static final Pattern TEST =
-            Pattern.compile("\\bvoid ([A-Z]\\d+)_(?:([A-Z]\\d+)_)?\\w+\\(");
+    /** One test can cover several scenarios: {@code G2_G8_…}. */
+    private static final Pattern TEST = Pattern.compile("\\bvoid ((?:[A-Z]\\d+_)+)\\w+\\(");
+
+    /** The rest of a class of the long tier, or the name of such a method. */
+    private static final Pattern LONG =
+            Pattern.compile("(?ms)^@LongTier.*|^ +@LongTier.*?void \\w+");
 
     @Test
     void scenariosAndTestsHaveTheSameIds() throws IOException {
-        Path root = Repository.root();
-        var scenarios = new TreeSet<String>();
-        SCENARIO.matcher(Files.readString(root.resolve("docs/scenarios.md")))
+        assertThat(idsOfTests(source -> source)).hasSizeGreaterThan(50).isEqualTo(scenarios());
+    }
+
+    @Test
+    void everyScenarioHasATestThatRunsInCi() throws IOException {
+        assertThat(scenarios())
+                .isSubsetOf(idsOfTests(source -> LONG.matcher(source).replaceAll("")));
+    }
+
+    private static Set<String> scenarios() throws IOException {
+        return SCENARIO.matcher(Files.readString(Repository.file("docs/scenarios.md")))
                 .results()
-                .forEach(found -> scenarios.add(found.group(1)));
-        var tests = new TreeSet<String>();
-        try (Stream<Path> files = Files.walk(root)) {
+                .map(found -> found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Set<String> idsOfTests(UnaryOperator<String> filter) throws IOException {
+        var ids = new TreeSet<String>();
+        try (Stream<Path> files = Files.walk(Repository.root())) {
             for (Path file : files.filter(ScenariosTest::isTest).toList()) {
-                TEST.matcher(Files.readString(file))
+                TEST.matcher(filter.apply(Files.readString(file)))
                         .results()
-                        .flatMap(found -> Stream.of(found.group(1), found.group(2)))
-                        .filter(id -> id != null)
-                        .forEach(tests::add);
+                        .forEach(found -> ids.addAll(List.of(found.group(1).split("_"))));
             }
         }
-
-        assertThat(tests).hasSizeGreaterThan(50).isEqualTo(scenarios);
+        return ids;
     }
 
     private static boolean isTest(Path file) {

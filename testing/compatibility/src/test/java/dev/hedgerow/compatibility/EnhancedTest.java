@@ -3,6 +3,7 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.hedgerow.harness.SystemTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedExce
 
 /** The SDK's enhanced client: beans, versions, indexes, batches. */
 @Timeout(300)
+@SystemTier
 final class EnhancedTest {
     @TempDir Path folder;
 

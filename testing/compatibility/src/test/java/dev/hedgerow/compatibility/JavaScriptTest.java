@@ -1,13 +1,17 @@
 package dev.hedgerow.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +20,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clients in JavaScript: the AWS SDK with its document client, ElectroDB, and the inspector of the
- * Model Context Protocol. Each script in {@code js} checks its results. The build has installed
- * their dependencies.
+ * Model Context Protocol. Each script in {@code js} checks its results. {@code
+ * testing/install-clients} has installed their dependencies.
  */
 @Timeout(300)
+@SystemTier
 final class JavaScriptTest {
     @TempDir Path folder;
+
+    @BeforeAll
+    static void requireNpm() {
+        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"document.js", "electro.js"})

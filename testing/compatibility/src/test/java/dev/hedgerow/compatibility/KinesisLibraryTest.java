@@ -6,6 +6,7 @@ import com.amazonaws.services.dynamodbv2.streamsadapter.AmazonDynamoDBStreamsAda
 import com.amazonaws.services.dynamodbv2.streamsadapter.StreamsSchedulerFactory;
 import com.amazonaws.services.dynamodbv2.streamsadapter.polling.DynamoDBStreamsPollingConfig;
 import dev.hedgerow.compatibility.StreamFixture.Change;
+import dev.hedgerow.harness.LongTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import software.amazon.kinesis.metrics.NullMetricsFactory;
  * same node.
  */
 @Timeout(600)
+@LongTier
 final class KinesisLibraryTest {
     private static final Duration SEEN_MAX = Duration.ofSeconds(200);
     private static final Duration STEP = Duration.ofMillis(100);

@@ -7,6 +7,7 @@ import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClient;
 import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClientOptions;
 import com.amazonaws.services.dynamodbv2.CreateDynamoDBTableOptions;
 import com.amazonaws.services.dynamodbv2.LockItem;
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
 
 /** Amazon's lock client: one holder at a time renews the lock and passes it on. */
 @Timeout(300)
+@SystemTier
 final class LockClientTest {
     @TempDir Path folder;
 

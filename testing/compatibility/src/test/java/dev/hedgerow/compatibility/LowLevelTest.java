@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.harness.SystemTier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /** Both clients of the AWS SDK for Java against the packaged node. */
 @Timeout(300)
+@SystemTier
 final class LowLevelTest {
     @TempDir static Path folder;
     private static Node node;

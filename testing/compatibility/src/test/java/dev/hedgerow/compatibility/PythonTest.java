@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The tests of the Python client, with its wheel and a packaged node. The build has installed the
- * wheel into {@code target/python}, or has written why it could not.
+ * The tests of the Python client, with its wheel and a packaged node. {@code
+ * testing/install-clients} has installed the wheel into {@code target/python}, or has written why
+ * it could not.
  */
 @Timeout(300)
+@SystemTier
 final class PythonTest {
     @Test
     void pythonClientPassesItsTests() throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.packagednode.PageExamples;
 import dev.hedgerow.packagednode.PageExamples.Example;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 
 /** Compares the example of the README with this code, and runs it. */
 @Timeout(300)
+@SystemTier
 final class ReadmeTest {
     @TempDir Path folder;
 

@@ -21,14 +21,10 @@ public final class Seeds {
         return seed;
     }
 
-    /**
-     * Consecutive seeds for a simulation, or only the one that is replayed.
-     *
-     * @param count their number at scale 1
-     */
+    /** Consecutive seeds for a simulation, or only the one that is replayed. */
     public static long[] range(int count) {
         long first = first(0);
-        int length = isReplay() ? 1 : Scale.of(count);
+        int length = isReplay() ? 1 : count;
         System.out.printf("seeds %d to %d%n", first, first + length - 1);
         return LongStream.range(first, first + length).toArray();
     }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Runs commands of the operating system to their end. */
-final class SystemCommand {
+public final class SystemCommand {
     private SystemCommand() {}
 
     /**
@@ -16,7 +16,7 @@ final class SystemCommand {
      * @throws HedgerowException UNAVAILABLE with the output if the command fails or is not
      *     installed
      */
-    static String run(String... words) {
+    public static String run(String... words) {
         try {
             Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
             process.getOutputStream().close();

@@ -2,6 +2,7 @@ package dev.hedgerow.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseFault;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the fault.
  */
 @Timeout(300)
+@LongTier
 final class CheckersDetectFaultsTest {
     private static final int SEEDS = 40;
 

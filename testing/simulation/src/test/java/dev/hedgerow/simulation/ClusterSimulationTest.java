@@ -3,18 +3,19 @@ package dev.hedgerow.simulation;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.simulation.lease.LeaseScenario;
 import dev.hedgerow.simulation.store.ClusterScenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@link Seeds} of the lease and of the replicated store. */
+/** Runs seeds of the lease and of the replicated store. */
 @Timeout(600)
 final class ClusterSimulationTest {
-    private static final int STORE_SEEDS = 20;
+    private static final int STORE_SEEDS = Scale.of(20, 10);
 
     /** Faults of a cluster need more seeds, and these simulations are short. */
-    private static final int LEASE_SEEDS = 500;
+    private static final int LEASE_SEEDS = Scale.of(500);
 
     @Test
     void K1_K3_leaderAnswersLinearizableReadsUnderFaultsOfTheCluster() {

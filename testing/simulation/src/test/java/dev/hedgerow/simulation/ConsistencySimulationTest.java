@@ -3,15 +3,16 @@ package dev.hedgerow.simulation;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@link Seeds} of clusters, and checks only what their clients saw. */
+/** Runs seeds of clusters, and checks only what their clients saw. */
 @Timeout(600)
 final class ConsistencySimulationTest {
-    private static final int SEEDS = 500;
-    private static final int GROUP_SEEDS = 150;
+    private static final int SEEDS = Scale.of(500);
+    private static final int GROUP_SEEDS = Scale.of(150);
 
     @Test
     void K4_K5_K6_K7_clientsOfAllNodesSeeOneHistory() {

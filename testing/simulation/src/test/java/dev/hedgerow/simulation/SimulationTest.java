@@ -3,6 +3,7 @@ package dev.hedgerow.simulation;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
@@ -14,11 +15,11 @@ import dev.hedgerow.simulationruntime.DeterminismCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@link Seeds} of the scenarios with one store. */
+/** Runs seeds of the scenarios with one store. */
 @Timeout(600)
 final class SimulationTest {
-    /** The number of seeds of the first two scenarios. Together with the others there are 200. */
-    private static final int SEEDS = 60;
+    /** The number of seeds of the first two scenarios. */
+    private static final int SEEDS = Scale.of(60, 12);
 
     @Test
     void K12_K11_K7_K6_storeKeepsEveryPromiseUnderRandomWorkAndCrashes() {

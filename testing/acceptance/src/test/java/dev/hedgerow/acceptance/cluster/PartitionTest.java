@@ -10,6 +10,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Node;
 import dev.hedgerow.client.Row;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Task;
@@ -41,6 +42,7 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 /** Packaged nodes that lose the packets of each other. Clients reach all of them. */
 @Timeout(400)
 @Execution(ExecutionMode.SAME_THREAD)
+@SystemTier
 final class PartitionTest {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -11,6 +11,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Query;
 import dev.hedgerow.client.Row;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.packagednode.PackagedCluster;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three packaged nodes that form a cluster with the commands of the documentation. */
 @Timeout(400)
+@SystemTier
 class ReplicationTest {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration PATIENCE = Duration.ofMinutes(1);

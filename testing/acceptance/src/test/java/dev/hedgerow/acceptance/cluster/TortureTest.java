@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The short version of {@code ./hedgerow torture}. */
 @Timeout(400)
+@LongTier
 class TortureTest {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration TIME = Duration.ofSeconds(20);

@@ -1,9 +1,11 @@
-package dev.hedgerow.compatibility;
+package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -24,11 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The console in a browser, with a packaged node, and the copies of its libraries. The build has
- * installed what the scripts in {@code console} need. Without Node or Chromium, they are skipped.
+ * The console in a browser, with a packaged node, and the copies of its libraries. {@code
+ * testing/install-clients} has installed what the scripts in {@code node/console} need. Without
+ * Node or Chromium, they are skipped.
  */
 @Timeout(300)
 final class ConsoleTest {
@@ -123,13 +125,20 @@ final class ConsoleTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"console.js", "review.js"})
-    void consoleWorksInABrowser(String script) throws IOException {
-        assertThat(run(script, PackagedNode.distribution())).endsWith(PASSED);
+    @Test
+    @SystemTier
+    void consoleWorksInABrowser() throws IOException {
+        assertThat(run("console.js", PackagedNode.distribution())).endsWith(PASSED);
     }
 
     @Test
+    @SystemTier
+    void reviewWorksInABrowser() throws IOException {
+        assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @LongTier
     void consoleOperatesAClusterAndOutlastsARestart() throws IOException {
         ProcessBuilder browser = browser("cluster.js");
         try (var cluster =
@@ -140,6 +149,7 @@ final class ConsoleTest {
     }
 
     @Test
+    @LongTier
     @EnabledIfSystemProperty(named = "console", matches = "speed")
     void consoleKeepsItsBudgetsOfTime() throws IOException {
         assertThat(run("speed.js", PackagedNode.distribution())).endsWith(PASSED);
@@ -173,7 +183,7 @@ final class ConsoleTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    @EnabledIfSystemProperty(named = "console", matches = "mutants")
+    @LongTier
     void storyFailsWithAMutant(Mutant mutant, String step)
             throws IOException, InterruptedException {
         Path distribution = folder.resolve("distribution");
@@ -201,6 +211,7 @@ final class ConsoleTest {
     }
 
     @Test
+    @SystemTier
     void sourcesHaveCorrectTypesAndTheFormatOfTheRepository()
             throws IOException, InterruptedException {
         assertThat(output(program("npm").toString(), "run", "check"))
@@ -209,6 +220,7 @@ final class ConsoleTest {
 
     /** Otherwise the build would bundle other libraries than the lock file names. */
     @Test
+    @SystemTier
     void copiesOfLibrariesAreThoseThatTheLockFileNames() throws IOException, InterruptedException {
         Path made = folder.resolve("vendor");
         var _ = output(program("node").toString(), "vendor.js", made.toString());

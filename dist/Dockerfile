@@ -1,0 +1,21 @@
+# From the root of the repository: docker build --file dist/Dockerfile --tag hedgerow .
+FROM debian:13-slim AS build
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl
+WORKDIR /source
+COPY . .
+RUN archive=$(./hedgerow package) \
+    && mkdir /opt/hedgerow \
+    && tar -xzf "$archive" -C /opt/hedgerow --strip-components 1
+
+FROM debian:13-slim
+COPY --from=build /opt/hedgerow /opt/hedgerow
+RUN useradd --system --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
+    && install --directory --owner hedgerow --mode 700 /var/lib/hedgerow
+USER hedgerow
+WORKDIR /var/lib/hedgerow
+VOLUME /var/lib/hedgerow
+# A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
+ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
+EXPOSE 7420 7421
+ENTRYPOINT ["hedgerow"]
+CMD ["up"]

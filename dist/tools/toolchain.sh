@@ -1,0 +1,144 @@
+# shellcheck shell=bash disable=SC2154
+# Finds JDK 25 and Maven for ./hedgerow, which defines $root, say and die. What the machine lacks is
+# installed into .toolchain: from conda-forge if micromamba is on the path, otherwise from its maker.
+# Nothing is used before its checksum is verified, and nothing outside the clone is changed.
+
+toolchain=$root/.toolchain
+
+conda_jdk='openjdk==25.0.2=h1602c4f_26[sha256=703aa71462f1b7b8804e1ba6f2663073c47808c693e8a912eb0ce3191ebe90fb]'
+conda_maven='maven==3.9.16=ha770c72_0[sha256=47251ad1bf1dd44ecc72f088ef12423af355eea717f92236708608b5809b3c61]'
+temurin_release=https://github.com/adoptium/temurin25-binaries/releases/download/jdk-25.0.3%2B9
+temurin_version=25.0.3_9
+maven_archive=https://archive.apache.org/dist/maven/maven-3/3.9.16/binaries/apache-maven-3.9.16-bin.tar.gz
+maven_sha256=80ffca22aed9e8b9713a232f3394fd81d7f20322df75efdb2b047dbd3e3a23bb
+
+is_jdk_25() {
+    [[ -x $1/bin/javac ]] && grep -qs '^JAVA_VERSION="25[."]' "$1/release"
+}
+
+# jlink needs JMOD files, or a JDK that can link from its run-time image (JEP 493).
+is_linkable() {
+    is_jdk_25 "$1" && [[ -d $1/jmods || $("$1/bin/jlink" --help) == *'run-time image enabled'* ]]
+}
+
+# Exports JAVA_HOME for the first JDK that satisfies the predicate $1, or fails.
+find_jdk() {
+    local directory on_path
+    on_path=$(command -v javac) || on_path=''
+    for directory in "${JAVA_HOME:-}" "${on_path%/bin/javac}" /usr/lib/jvm/* /opt/java/* /opt/jdk* \
+        {"",~}/Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/*/Contents/Home \
+        ~/.sdkman/candidates/java/* ~/.jdks/* "$toolchain"/{conda-jdk/lib/jvm,temurin,temurin/Contents/Home}; do
+        if "$1" "$directory"; then
+            export JAVA_HOME=$directory
+            return 0
+        fi
+    done
+    return 1
+}
+
+require_jdk() {
+    find_jdk is_jdk_25 && return
+    if can_use_conda; then install_from_conda conda-jdk "$conda_jdk"; else install_temurin; fi
+    find_jdk is_jdk_25 || die "the JDK in $toolchain is incomplete: delete the directory and try again"
+}
+
+require_linkable_jdk() {
+    find_jdk is_linkable && return
+    install_temurin
+    find_jdk is_linkable || die "jlink cannot use the JDK in $toolchain: set JAVA_HOME to a JDK 25 with jmods"
+}
+
+# Sets $mvn to the first Maven of version 3.8.7 or later, or fails.
+find_maven() {
+    local version recent='Maven (3\.8\.[7-9]|3\.9\.|3\.[1-9][0-9]|4\.)'
+    for mvn in "$(command -v mvn)" "$toolchain"/{conda-maven/opt/maven,maven}/bin/mvn; do
+        [[ -x $mvn ]] || continue
+        version=$("$mvn" -B --version 2>/dev/null) || continue
+        [[ $version =~ $recent ]] && return 0
+    done
+    return 1
+}
+
+require_maven() {
+    if ! find_maven; then
+        if can_use_conda; then
+            install_from_conda conda-maven "$conda_maven"
+        else
+            install_archive maven "$maven_archive" "$maven_sha256"
+        fi
+        find_maven || die "the Maven in $toolchain does not start: delete the directory and try again"
+    fi
+    trust_system_authorities
+}
+
+# A JDK of ours has its own trust store, but a proxy's authority is only in that of the machine.
+trust_system_authorities() {
+    local bundle
+    [[ $JAVA_HOME == "$toolchain"/* ]] || return 0
+    for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt; do
+        if [[ -r $bundle ]]; then
+            [[ $toolchain/trusted -nt $bundle ]] ||
+                "$JAVA_HOME/bin/java" "$root/dist/tools/ImportAuthorities.java" "$bundle"
+            touch "$toolchain/trusted"
+            return
+        fi
+    done
+}
+
+# The pinned builds are for Linux on x86-64.
+can_use_conda() {
+    [[ $(uname -sm) == 'Linux x86_64' ]] && command -v micromamba >/dev/null
+}
+
+# Installs the package $2 into the directory $1. micromamba verifies the checksum in the spec.
+install_from_conda() {
+    say "installing ${2%%\[*} from conda-forge into $toolchain/$1"
+    rm -rf "${toolchain:?}/$1" "$toolchain/trusted"
+    # with HOME there, micromamba keeps its list of environments in the clone too
+    HOME=$toolchain/micromamba MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDARC=${CONDARC:-~/.condarc} \
+        micromamba create --yes --quiet --no-deps --channel conda-forge --prefix "$toolchain/$1" "$2" >&2 || {
+        rm -rf "${toolchain:?}/$1"
+        die "micromamba could not install ${2%%\[*}: check the network, or install it yourself"
+    }
+}
+
+install_temurin() {
+    local platform url sum
+    case $(uname -sm) in
+        'Linux x86_64') platform=x64_linux ;;
+        'Linux aarch64') platform=aarch64_linux ;;
+        'Darwin arm64') platform=aarch64_mac ;;
+        *) die "there is no JDK 25 for $(uname -sm) to download: install one and set JAVA_HOME" ;;
+    esac
+    url=$temurin_release/OpenJDK25U-jdk_${platform}_hotspot_$temurin_version.tar.gz
+    sum=$(download "$url.sha256.txt") || exit
+    rm -f "$toolchain/trusted"
+    install_archive temurin "$url" "${sum%% *}"
+}
+
+# Unpacks the archive at $2 into the directory $1, if its SHA-256 is $3.
+install_archive() {
+    local partial=$toolchain/$1.partial actual
+    say "installing $2 into $toolchain/$1"
+    rm -rf "$partial" "${toolchain:?}/$1"
+    mkdir -p "$partial/content"
+    download "$2" >"$partial/archive.tar.gz"
+    actual=$(if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi <"$partial/archive.tar.gz")
+    if [[ ${actual%% *} != "$3" ]]; then
+        rm -rf "$partial"
+        die "$2 has the SHA-256 ${actual%% *} instead of $3, and was deleted: try again, or install it yourself"
+    fi
+    tar -xzf "$partial/archive.tar.gz" -C "$partial/content" --strip-components 1
+    mv "$partial/content" "$toolchain/$1"
+    rm -rf "$partial"
+}
+
+download() {
+    if command -v curl >/dev/null; then
+        curl --fail --location --silent --show-error --retry 3 --proto '=https' "$1"
+    elif command -v wget >/dev/null; then
+        wget --quiet -O - "$1"
+    else
+        die "downloading $1 needs curl, wget or micromamba: install one of them"
+    fi || die "could not download $1: check the network, or install JDK 25 and Maven yourself"
+}

@@ -1,0 +1,96 @@
+package dev.hedgerow.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagednode.SystemCommand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive of {@code ./hedgerow package}, unpacked on a machine without Java. */
+@SystemTier
+@Timeout(300)
+final class ArchiveTest {
+    /** All that the launcher may need of the machine. */
+    private static final List<String> PROGRAMS =
+            List.of("bash", "cksum", "dirname", "readlink", "rm", "sed", "stat");
+
+    @TempDir private Path directory;
+
+    @Test
+    void archiveRunsOnItsOwnRuntime() throws IOException, InterruptedException {
+        Path home = Files.createDirectory(directory.resolve("with space"));
+        var _ =
+                SystemCommand.run(
+                        "tar", "-xzf", archive(), "-C", home.toString(), "--strip-components", "1");
+        var environment =
+                new HashMap<>(
+                        Map.of(
+                                "PATH",
+                                pathWithoutJava(),
+                                "JAVA_HOME",
+                                "",
+                                "HEDGEROW_JAVA_OPTS",
+                                ""));
+        Path data = directory.resolve("data");
+        var cli = new PackagedCommand(home, home.resolve("examples/flights"));
+
+        try (var node =
+                new PackagedNode(
+                        home,
+                        data,
+                        AcceptanceFixture.ENVIRONMENT,
+                        List.of("--dynamodb-port", "0"))) {
+            environment.forEach(node::set);
+            node.start();
+            environment.put("HEDGEROW_URL", node.url());
+            environment.put("HEDGEROW_TOKEN", node.token().orElseThrow());
+            var imported = cli.run(environment, "import", "sky", "airports.csv", "--yes");
+            var counted = cli.run(environment, "query", "sky", "MATCH (a:Airport) RETURN count(a)");
+
+            assertThat(imported.code()).as(imported.err()).isZero();
+            assertThat(counted.out()).as(counted.err()).contains("3376");
+            assertThat(ProcessHandle.of(node.pid()).orElseThrow().info().command())
+                    .contains(home.resolve("runtime/bin/java").toRealPath().toString());
+        }
+        assertThat(home.resolve("systemd/hedgerow.service")).exists();
+    }
+
+    private String archive() throws IOException, InterruptedException {
+        Process process =
+                new ProcessBuilder(
+                                Repository.file("dist/tools/package").toString(),
+                                directory.toString())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        String path = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).isZero();
+        return path.strip();
+    }
+
+    private String pathWithoutJava() throws IOException {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        for (String program : PROGRAMS) {
+            Path real =
+                    Stream.of(System.getenv("PATH").split(":", -1))
+                            .map(entry -> Path.of(entry, program))
+                            .filter(Files::isExecutable)
+                            .findFirst()
+                            .orElseThrow();
+            Files.createSymbolicLink(bin.resolve(program), real);
+        }
+        return bin.toString();
+    }
+}

@@ -1,0 +1,17 @@
+package dev.hedgerow.harness.runner;
+
+import dev.hedgerow.harness.runner.WorkerEvent.Kind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The outcome of one test class.
+ *
+ * @param log everything that the class printed
+ */
+record ClassResult(String suite, String name, Duration time, List<WorkerEvent> events, Path log) {
+    List<WorkerEvent> events(Kind kind) {
+        return events.stream().filter(event -> event.kind() == kind).toList();
+    }
+}

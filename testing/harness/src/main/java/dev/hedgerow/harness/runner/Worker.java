@@ -1,0 +1,102 @@
+package dev.hedgerow.harness.runner;
+
+import dev.hedgerow.harness.runner.WorkerEvent.Kind;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.MethodFilter;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** The main class of a worker JVM: runs the classes that its standard input names, one a line. */
+final class Worker {
+    /** Keeps an event below the size up to which Linux writes to a pipe atomically. */
+    private static final int DETAIL_MAX = 1_200;
+
+    private Worker() {}
+
+    /** The only argument is a JUnit tag expression. */
+    static void main(String[] arguments) throws IOException {
+        PrintStream out = System.out;
+        Launcher launcher = LauncherFactory.create();
+        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            run(launcher, line, arguments[0], event -> out.println(event.encode()));
+            out.println(new WorkerEvent(Kind.CLASS_FINISHED, line, "").encode());
+        }
+        // threads that a test leaked must not keep the JVM alive
+        System.exit(0);
+    }
+
+    /** Runs a qualified class name with an optional {@code #method}. */
+    static void run(Launcher launcher, String selector, String tags, Consumer<WorkerEvent> events) {
+        String className = selector.split("#", -1)[0];
+        DiscoverySelector selected = DiscoverySelectors.selectClass(className);
+        var request =
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selected)
+                        .filters(TagFilter.includeTags(tags));
+        if (selector.contains("#")) {
+            // a method selector would need the parameter types
+            request.filters(MethodFilter.includeMethodNamePatterns(Pattern.quote(selector)));
+        }
+        String simpleName = className.substring(className.lastIndexOf('.') + 1);
+        launcher.execute(request.build(), new Listener(simpleName, events));
+    }
+
+    private record Listener(String className, Consumer<WorkerEvent> events)
+            implements TestExecutionListener {
+        @Override
+        public void executionSkipped(TestIdentifier test, String reason) {
+            report(Kind.SKIPPED, test, reason);
+        }
+
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            switch (result.getStatus()) {
+                case SUCCESSFUL -> {
+                    if (test.isTest()) {
+                        report(Kind.PASSED, test, "");
+                    }
+                }
+                case ABORTED ->
+                        report(
+                                Kind.SKIPPED,
+                                test,
+                                result.getThrowable().map(Throwable::getMessage).orElse(""));
+                case FAILED -> {
+                    var trace = new StringWriter();
+                    result.getThrowable().ifPresent(e -> e.printStackTrace(new PrintWriter(trace)));
+                    System.out.println(test.getDisplayName() + " failed: " + trace);
+                    report(Kind.FAILED, test, test.getDisplayName() + ": " + trace);
+                }
+            }
+        }
+
+        private void report(Kind kind, TestIdentifier test, String detail) {
+            String name =
+                    test.getSource().orElse(null) instanceof MethodSource method
+                            ? className + "#" + method.getMethodName()
+                            : className;
+            events.accept(
+                    new WorkerEvent(
+                            kind,
+                            name,
+                            detail.substring(0, Math.min(detail.length(), DETAIL_MAX))));
+        }
+    }
+}
