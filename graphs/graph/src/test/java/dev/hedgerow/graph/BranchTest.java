@@ -7,6 +7,7 @@ import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -18,6 +19,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@AlsoReplicated
 class BranchTest {
     @TempDir private Path folder;
 

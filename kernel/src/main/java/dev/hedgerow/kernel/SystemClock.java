@@ -1,8 +1,5 @@
-package dev.hedgerow.kernel.system;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -16,7 +13,7 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks of this machine. */
-public final class SystemClock implements Clock {
+final class SystemClock implements Clock {
     @Override
     public Instant instant() {
         return Instant.now();

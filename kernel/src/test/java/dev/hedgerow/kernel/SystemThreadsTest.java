@@ -1,8 +1,7 @@
-package dev.hedgerow.kernel.system;
+package dev.hedgerow.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.kernel.Threads;
 import java.util.HashSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

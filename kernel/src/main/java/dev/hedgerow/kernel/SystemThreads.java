@@ -1,6 +1,5 @@
-package dev.hedgerow.kernel.system;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.kernel.Threads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -9,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Starts threads of the JDK. */
-public final class SystemThreads implements Threads {
+final class SystemThreads implements Threads {
     /** Native parsers recurse deeply. Pages of the stack use memory only when they are touched. */
     private static final long STACK_BYTES = 16L << 20;
 
