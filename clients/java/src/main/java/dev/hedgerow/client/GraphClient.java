@@ -4,15 +4,17 @@ import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,12 +45,12 @@ public final class GraphClient {
      * Plans the migration of a branch to the schema, or lists why it is impossible. Changes
      * nothing.
      */
-    public Schema.Plan planSchema(Schema.SchemaRequest requested) {
+    public Schema.Plan planSchema(Schema.ChangeSchema requested) {
         return transport.post(path("/schema/plan"), requested, null, Schema.Plan.class);
     }
 
     /** Starts the migration of a branch to the schema. Returns no operation if nothing changes. */
-    public Schema.Plan applySchema(Schema.SchemaRequest requested) {
+    public Schema.Plan applySchema(Schema.ChangeSchema requested) {
         return transport.post(path("/schema/apply"), requested, null, Schema.Plan.class);
     }
 
@@ -59,9 +61,7 @@ public final class GraphClient {
 
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("name", name);
-        body.put("from", from);
+        var body = new History.CreateBranch(name, Optional.of(from));
         return transport.post(path("/branches"), body, null, History.Branch.class);
     }
 
@@ -111,10 +111,13 @@ public final class GraphClient {
      */
     public WriteResult mutate(
             String branch, List<?> rows, Optional<String> message, @Nullable String key) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("on", branch);
-        body.put("ops", rows);
-        message.ifPresent(text -> body.put("message", text));
+        var body =
+                new Row.Mutate(
+                        Optional.of(branch),
+                        Json.objects(rows),
+                        Optional.empty(),
+                        message,
+                        Optional.empty());
         return transport.post(path("/mutate"), body, key, WriteResult.class);
     }
 
@@ -139,9 +142,14 @@ public final class GraphClient {
 
     /** Previews a merge. Changes nothing. */
     public History.MergePreview previewMerge(String from, String into) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("from", from);
-        body.put("into", into);
+        var body =
+                new History.PreviewMerge(
+                        from,
+                        Optional.of(into),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
         return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
     }
 
@@ -167,10 +175,9 @@ public final class GraphClient {
 
     /** Asks for the merge of a branch, for callers that may not merge it themselves. */
     public Review openReview(String from, String into, String message) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("from", from);
-        body.put("into", into);
-        body.put("message", message);
+        var body =
+                new Review.OpenReview(
+                        from, Optional.of(into), Optional.empty(), Optional.of(message));
         return transport.post(path("/reviews"), body, null, Review.class);
     }
 
@@ -191,13 +198,14 @@ public final class GraphClient {
      */
     public Review closeReview(String id, String reason) {
         String path = path("/reviews/" + Paths.segment(id) + "/close");
-        return transport.post(path, Map.of("reason", reason), null, Review.class);
+        return transport.post(
+                path, new Review.CloseReview(Optional.of(reason)), null, Review.class);
     }
 
     /** Gives a review back to its author, with a message that says what to change. */
     public Review returnReview(String id, String message) {
         String path = path("/reviews/" + Paths.segment(id) + "/return");
-        return transport.post(path, Map.of("message", message), null, Review.class);
+        return transport.post(path, new Review.ReturnReview(message), null, Review.class);
     }
 
     /**
@@ -205,7 +213,7 @@ public final class GraphClient {
      * of the graph fails and there is no reason.
      */
     public WriteResult mergeReview(
-            String id, Review.Merge merge, Consumer<Operation.Progress> progress) {
+            String id, Review.MergeReview merge, Consumer<Operation.Progress> progress) {
         String path = path("/reviews/" + Paths.segment(id) + "/merge");
         var request = transport.withKey(transport.request(path), null);
         return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
@@ -239,8 +247,8 @@ public final class GraphClient {
     }
 
     /** Reads the graph into memory, so that the first query does not have to. */
-    public Operation materialize() {
-        return transport.post(path("/materialize"), null, null, Operation.class);
+    public Operation warm() {
+        return transport.post(path("/warm"), null, null, Operation.class);
     }
 
     /** What readers of a branch see. */
@@ -265,10 +273,7 @@ public final class GraphClient {
     }
 
     private Release release(String action, String branch, Optional<String> commit) {
-        Map<String, String> body = new LinkedHashMap<>();
-        body.put("action", action);
-        body.put("branch", branch);
-        commit.ifPresent(id -> body.put("commit", id));
+        var body = new Release.ChangeRelease(action, Optional.of(branch), commit);
         return transport.post(path("/release"), body, null, Release.class);
     }
 

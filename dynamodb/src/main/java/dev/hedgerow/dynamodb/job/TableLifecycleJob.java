@@ -68,11 +68,6 @@ public final class TableLifecycleJob implements OperationType<TableLifecycleJob.
     }
 
     @Override
-    public List<String> formerKinds() {
-        return List.of("tend-table");
-    }
-
-    @Override
     public Class<Request> request() {
         return Request.class;
     }

@@ -13,12 +13,9 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
-import dev.hedgerow.operations.Schedule;
-import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,20 +25,14 @@ import java.util.Optional;
 /** Runs Cypher on graphs. Results are as fresh as the store, unless a release is pinned. */
 public final class Queries {
     /** The operation that reads a graph into memory. */
-    public static final String MATERIALIZE = Materialize.KIND;
-
-    /** Scheduled operations of versions that had a database file for each graph. */
-    private static final List<String> FORMER_KINDS =
-            List.of("projection-check", "look-after-projections");
-
-    private static final int PAGE = 200;
+    public static final String WARM = Warm.KIND;
 
     private final Graphs graphs;
     private final Operations operations;
     private final GraphVersions versions;
     private final MaterializationLocks locks;
     private final Releases releases;
-    private final Materialize materialize;
+    private final Warm warm;
     private final RunningQueries running;
     private final SlowQueryLog slow;
     private final QueryExecutor executor;
@@ -75,7 +66,7 @@ public final class Queries {
                         .orElseGet(() -> new GraphVersions(clock, settings.bytes()));
         this.locks = new MaterializationLocks(store, environment);
         this.releases = new Releases(store, versions, locks, clock);
-        this.materialize = new Materialize(graphs, releases, clock);
+        this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
         this.executor = new QueryExecutor(versions, releases, running, slow, settings, environment);
@@ -91,25 +82,12 @@ public final class Queries {
 
     /** The operations of this module; the runner needs them. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(materialize);
+        return List.of(warm);
     }
 
-    /**
-     * Removes what earlier versions left in the store, rows of database files and a schedule, and
-     * the files of deleted graphs.
-     */
-    public void removeFormerState() {
-        releases.removeFormerRows();
+    /** Deletes the snapshot files of graphs that were deleted while this node was down. */
+    public void dropDeletedGraphs() {
         versions.dropAllBut(id -> graphs.find(id).isPresent());
-        var schedules = new Schedules(operations);
-        Optional<Page.Request> request = Optional.of(Page.Request.first(PAGE));
-        while (request.isPresent()) {
-            Page<Schedule> page = schedules.list(request.get());
-            page.items().stream()
-                    .filter(each -> FORMER_KINDS.contains(each.job().kind()))
-                    .forEach(each -> schedules.remove(each.name()));
-            request = page.next().map(next -> new Page.Request(PAGE, Optional.of(next)));
-        }
     }
 
     /** Runs a query that only reads. */
@@ -210,8 +188,8 @@ public final class Queries {
     }
 
     /** Reads a graph into memory, as a background operation. */
-    public OperationId materialize(GraphId graph, Origin origin) {
-        return operations.enqueue(materialize, new Materialize.Request(graph.value()), origin);
+    public OperationId warm(GraphId graph, Origin origin) {
+        return operations.enqueue(warm, new Warm.Request(graph.value()), origin);
     }
 
     /** Compares what readers of a branch see with its newest commit. */

@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.query.slow.Durations;
 import dev.hedgerow.query.slow.QueryText;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It keeps a limited number of texts: those that took most time together.
  */
 public final class SlowQueryLog {
-    private static final Logger LOG = Logger.getLogger(SlowQueryLog.class.getName());
+    private static final System.Logger LOG = System.getLogger(SlowQueryLog.class.getName());
     private static final int LOGGED_MAX = 1_000;
     private static final int TEXTS_MAX = 500;
 
@@ -136,16 +136,18 @@ public final class SlowQueryLog {
 
     private static void log(Entry entry, long nanos) {
         String text = entry.request.cypher().strip();
-        LOG.info(() ->
-                "slow query: %,d ms, %,d rows, graph %s of %s: %s"
-                        .formatted(
-                                nanos / 1_000_000,
-                                entry.rows,
-                                entry.graph.entry().name(),
-                                entry.graph.entry().tenant(),
-                                text.length() <= LOGGED_MAX
-                                        ? text
-                                        : text.substring(0, LOGGED_MAX) + "…"));
+        LOG.log(
+                Level.INFO,
+                () ->
+                        "slow query: %,d ms, %,d rows, graph %s of %s: %s"
+                                .formatted(
+                                        nanos / 1_000_000,
+                                        entry.rows,
+                                        entry.graph.entry().name(),
+                                        entry.graph.entry().tenant(),
+                                        text.length() <= LOGGED_MAX
+                                                ? text
+                                                : text.substring(0, LOGGED_MAX) + "…"));
     }
 
     private void add(Entry entry, PreparedQuery plan, long nanos) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.harness.AlsoReplicated;
@@ -166,7 +167,7 @@ class BranchTest {
             assertThat(test.graphs.find("default", "folk").orElseThrow().id())
                     .isEqualTo(test.graph.id());
             assertThat(test.graphs.list("default", Optional.empty(), 10))
-                    .extracting(Graphs.CatalogEntry::name)
+                    .extracting(CatalogEntry::name)
                     .containsExactly("folk");
             assertThat(test.graphs.list("default", Optional.of("folk"), 10)).isEmpty();
 

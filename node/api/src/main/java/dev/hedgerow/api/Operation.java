@@ -1,5 +1,7 @@
 package dev.hedgerow.api;
 
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record Operation(
         String id,
-        String kind,
-        String state,
-        String lane,
+        @Constraint(examples = "warm") String kind,
+        @Constraint(
+                        oneOf = {
+                            "waiting",
+                            "ready",
+                            "running",
+                            "succeeded",
+                            "failed",
+                            "cancelled",
+                            "expired"
+                        })
+                String state,
+        @Constraint(oneOf = {"interactive", "normal", "background"}) String lane,
         List<Target> targets,
         @Nullable Object request,
         int attempt,
@@ -37,6 +49,7 @@ public record Operation(
     /**
      * A page of operations. {@code next} is the position of the next page, empty on the last one.
      */
+    @SchemaName("OperationPage")
     public record Page(List<Operation> operations, Optional<String> next) {}
 
     /** Whether it has ended. An unknown state counts as running. */
@@ -51,9 +64,13 @@ public record Operation(
     /**
      * An object on which the operation works.
      *
-     * @param name of the graph with this id, while it exists
+     * @param name the name of the graph, while it exists
      */
-    public record Target(String kind, String id, String mode, Optional<String> name) {
+    public record Target(
+            String kind,
+            String id,
+            @Constraint(oneOf = {"exclusive", "shared"}) String mode,
+            Optional<String> name) {
         /** The target as text: {@code flights}, or {@code volume vo_1} if it has no name. */
         public String text() {
             return name.orElse(kind + " " + id);
@@ -66,7 +83,7 @@ public record Operation(
     /** A step with its state ({@code running}, {@code done} or {@code failed}) and duration. */
     public record Step(
             String name,
-            String state,
+            @Constraint(oneOf = {"running", "done", "failed"}) String state,
             Optional<Instant> startedAt,
             Optional<Instant> endedAt,
             Optional<Long> ms) {}

@@ -17,9 +17,9 @@ public record SlowQueries(List<SlowQuery> queries, Optional<String> next) {
     /**
      * Queries with the same text.
      *
-     * @param graph empty when it was deleted
-     * @param cypher the text, with a question mark for each value
-     * @param failures how many ended without a result
+     * @param graph absent when it was deleted
+     * @param cypher the text, with {@code ?} for each value
+     * @param failures how many ended without a result, for example at their deadline
      * @param p50Ms the milliseconds that one half exceeds
      * @param p99Ms the milliseconds that one of a hundred exceeds
      * @param memoryBytes the most memory for rows that one kept

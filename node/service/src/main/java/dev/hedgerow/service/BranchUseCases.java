@@ -6,6 +6,7 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
@@ -180,8 +181,8 @@ public final class BranchUseCases {
                 open.previewRestore(request(principal, restore)));
     }
 
-    private Branch.RestoreRequest request(Principal principal, Restore restore) {
-        return new Branch.RestoreRequest(
+    private RestoreRequest request(Principal principal, Restore restore) {
+        return new RestoreRequest(
                 restore.branch(),
                 restore.address(),
                 restore.ifHead(),

@@ -6,8 +6,8 @@ import dev.hedgerow.fleet.PlacementState;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -70,7 +70,7 @@ public final class GraphUseCases {
      * @param counts entities by the name of their type, in the order of the schema
      */
     public record Summary(
-            Graphs.CatalogEntry entry,
+            CatalogEntry entry,
             int schemaVersion,
             CommitTimestamp head,
             Map<String, Long> counts,
@@ -139,7 +139,7 @@ public final class GraphUseCases {
      *
      * @param pattern of their names, in which {@code *} stands for any characters
      */
-    public List<Graphs.CatalogEntry> list(
+    public List<CatalogEntry> list(
             Principal principal, String pattern, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.READ, "list graphs");
         var matching = new GraphPattern(pattern);
@@ -153,7 +153,7 @@ public final class GraphUseCases {
     }
 
     /** The graphs of the ids that still exist, with their names. */
-    private List<Graphs.CatalogEntry> named(
+    private List<CatalogEntry> named(
             Principal principal,
             GraphPattern pattern,
             NavigableSet<GraphId> ids,
@@ -164,7 +164,7 @@ public final class GraphUseCases {
                 .filter(entry -> entry.tenant().equals(principal.tenant()))
                 .filter(entry -> pattern.matches(entry.name()))
                 .filter(entry -> entry.name().compareTo(after) > 0)
-                .sorted(Comparator.comparing(Graphs.CatalogEntry::name))
+                .sorted(Comparator.comparing(CatalogEntry::name))
                 .limit(limit)
                 .toList();
     }
@@ -295,7 +295,7 @@ public final class GraphUseCases {
                 authorizer.graph(tx, principal, AccessLevel.ADMINISTER, "delete a graph", graph));
     }
 
-    private OperationId delete(Transaction tx, Principal principal, Graphs.CatalogEntry entry) {
+    private OperationId delete(Transaction tx, Principal principal, CatalogEntry entry) {
         GraphId id = entry.id();
         serviceDependencies.graphs().delete(tx, id);
         var _ = serviceDependencies.fleet().deallocate(tx, id);
@@ -332,7 +332,7 @@ public final class GraphUseCases {
     }
 
     /** The graph's catalog entry. */
-    public Graphs.CatalogEntry entry(Principal principal, String graph) {
+    public CatalogEntry entry(Principal principal, String graph) {
         return authorizer.graph(principal, AccessLevel.READ, "read a graph", graph).entry();
     }
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.storage.Storage;
 import java.util.Arrays;
 import java.util.List;
 

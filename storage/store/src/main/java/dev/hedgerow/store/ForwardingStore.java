@@ -1,8 +1,6 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.Store.ChangePage;
-import dev.hedgerow.store.Store.ChangePosition;
 import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -104,11 +102,6 @@ public abstract class ForwardingStore implements Store {
     @Override
     public LastModified lastModified(KeyRange range) {
         return store.lastModified(range);
-    }
-
-    @Override
-    public ChangePage changes(KeyRange range, ChangePosition after, int limit) {
-        return store.changes(range, after, limit);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.load.BulkLoadCleaner;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class BulkLoadTest {
     @Test
     void loadThatWasDeclaredAbandonedCannotBePublished() {
         Environment environment = Environment.system();
-        try (Store store = Stores.open(new MemoryDisk(environment.clock()), environment);
+        try (Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
                 var leaderStorage = new MemoryDisk(environment.clock()).attach();
                 var load = store.bulkLoad(List.of(LOADED))) {
             load.put(row(1), Tuple.of(1));

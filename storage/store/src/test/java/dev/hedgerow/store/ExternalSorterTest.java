@@ -2,8 +2,8 @@ package dev.hedgerow.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.store.ExternalSorter.KeyedBytes;
 import dev.hedgerow.store.sort.RunFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Query;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
@@ -38,12 +38,13 @@ class KillTest {
     private static final int WRITERS = 4;
     private static final Set<String> LOST = Set.of("outcome_unknown", "unavailable");
     private static final Query COUNT =
-            Query.of(
+            Query.builder(
                             """
                             MATCH (a:Account) OPTIONAL MATCH (a)-[p:Pays]->(:Account)
                             RETURN count(DISTINCT a.code), count(p)\
                             """)
-                    .within(Duration.ofSeconds(30));
+                    .timeout(Duration.ofSeconds(30))
+                    .build();
 
     @TempDir Path folder;
     private final long seed = Seeds.next();
@@ -69,7 +70,7 @@ class KillTest {
         System.out.println("K12 -Dseed=" + seed);
         node.start();
         Ledger ledger = Ledger.create(node);
-        materialized(ledger.graph().materialize());
+        warmed(ledger.graph().warm());
         for (int round = 0; round < ROUNDS; round++) {
             List<LedgerWriter> writers = killedWhileWriting(round);
             if (round % 5 == 4) {
@@ -93,14 +94,12 @@ class KillTest {
         List<LedgerWriter> writers = LedgerWriter.start(WRITERS, node, round);
         var ended = new AtomicBoolean();
         GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);
-        Thread materializing =
-                AcceptanceFixture.ENVIRONMENT
-                        .threads()
-                        .start("materialize", () -> materialize(graph, ended));
+        Thread warming =
+                AcceptanceFixture.ENVIRONMENT.threads().start("warm", () -> warm(graph, ended));
         AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(random.nextInt(20, 1500)));
         node.kill();
         ended.set(true);
-        materializing.join();
+        warming.join();
         for (LedgerWriter writer : writers) {
             writer.join();
             acknowledged.putAll(writer.acknowledged());
@@ -117,10 +116,10 @@ class KillTest {
     }
 
     /** Rebuilds repeatedly. A request that is refused because another one runs is repeated. */
-    private static void materialize(GraphClient graph, AtomicBoolean ended) {
+    private static void warm(GraphClient graph, AtomicBoolean ended) {
         while (!ended.get()) {
             try {
-                var _ = graph.materialize();
+                var _ = graph.warm();
             } catch (ClientException e) {
                 AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(20));
             }
@@ -166,13 +165,14 @@ class KillTest {
                 .as("seed %d", seed)
                 .containsEntry("Account", 2 * entries)
                 .containsEntry("Pays", entries);
-        QueryResult queryResult = ledger.graph().query(COUNT.atLeast(truth.commit()));
+        QueryResult queryResult =
+                ledger.graph().query(COUNT.toBuilder().minCommit(truth.commit()).build());
         assertThat(queryResult.rows())
                 .as("Cypher; seed %d", seed)
                 .hasToString("[[%d, %d]]".formatted(2 * entries, entries));
     }
 
-    private void materialized(Operation started) {
+    private void warmed(Operation started) {
         HedgerowClient client = node.client(Duration.ofSeconds(20));
         Operation ended = client.operations().watch(started.id(), _ -> {});
         assertThat(ended.succeeded()).as(ended.toString()).isTrue();
@@ -188,8 +188,8 @@ class KillTest {
                         .list(Optional.empty(), inFlight, Optional.of(100), Optional.empty())
                         .operations());
         System.out.println("K12: " + open.size() + " operations are taken up after the last kill");
-        open.forEach(this::materialized);
-        materialized(ledger.graph().materialize());
+        open.forEach(this::warmed);
+        warmed(ledger.graph().warm());
         cypherCatchesUp(ledger);
         assertThat(ledger.graph().release("main").freshness().state()).isEqualTo("fresh");
         node.terminate();

@@ -125,7 +125,7 @@ final class MutantsTest {
                             "K15: reader that ignores intents",
                             new Mutant("store.commit.Intent", "read.isAfter(stamp) &&", "false &&"),
                             SeveralGroupsTest.class,
-                            "K15_readersAndFeedsWaitForAnIntentOfACommittedTransaction",
+                            "K15_readersWaitForAnIntentOfACommittedTransaction",
                             "both rows"),
                     new Case(
                             "K15: record that is deleted before its intents",

@@ -3,9 +3,11 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Placement;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.Row;
+import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.StepProgress;
@@ -14,8 +16,6 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Row;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -54,8 +54,7 @@ final class DemoScript {
     void run() {
         demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
         demoOutput.step("Load airports and routes as one commit", this::load);
-        demoOutput.step(
-                "Read it into memory for Cypher, as a durable operation", this::materialize);
+        demoOutput.step("Read it into memory for Cypher, as a durable operation", this::warm);
         demoOutput.step("Ask Cypher", this::ask);
         nodes.playHalfway(GRAPH);
         demoOutput.step(
@@ -125,8 +124,8 @@ final class DemoScript {
                         .formatted(CellFormat.counts(writeResult.counts()), writeResult.commit()));
     }
 
-    private void materialize() {
-        Operation done = watched(graph().materialize());
+    private void warm() {
+        Operation done = watched(graph().warm());
         Placement placement = node.fleet().placement(GRAPH);
         demoOutput.line("%s, %s".formatted(done.id(), done.state()));
         demoOutput.line("placed on volume %s, %s".formatted(placement.volume(), placement.state()));
@@ -163,24 +162,26 @@ final class DemoScript {
         demoOutput.line("Airports within two hops of ABE:");
         demoOutput.answer(
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH (a:Airport {iata: $from})-[:Route*1..2]->(b:Airport)
                                                 WHERE b.iata <> $from
                                                 RETURN DISTINCT b.iata AS iata, b.name AS name, b.state AS state
                                                 ORDER BY iata\
                                                 """)
-                                        .with(Map.of("from", "ABE"))),
+                                        .parameters(Map.of("from", "ABE"))
+                                        .build()),
                 4);
         demoOutput.line("A shortest path from ABE to Barrow, in the north of Alaska:");
         demoOutput.answer(
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH p = shortestPath((a:Airport {iata: $from})-[:Route*1..6]->(b:Airport {iata: $to}))
                                                 RETURN length(p) AS hops, p AS path\
                                                 """)
-                                        .with(Map.of("from", "ABE", "to", "BRW"))),
+                                        .parameters(Map.of("from", "ABE", "to", "BRW"))
+                                        .build()),
                 1);
     }
 
@@ -213,13 +214,14 @@ final class DemoScript {
         long begun = demoOutput.now();
         QueryResult queryResult =
                 graph().query(
-                                Query.of(
+                                Query.builder(
                                                 """
                                                 MATCH (a:Airport) OPTIONAL MATCH (:Airport {iata: 'ABE'})-[r:Route]->(b:Airport {iata: 'SFO'})
                                                 WITH count(DISTINCT a.iata) AS airports, max(r.flights) AS abe_to_sfo
                                                 RETURN airports, abe_to_sfo\
                                                 """)
-                                        .atLeast(merged.commit()));
+                                        .minCommit(merged.commit())
+                                        .build());
         demoOutput.line(
                 "merged as %s; Cypher saw it %s later:"
                         .formatted(merged.commit(), demoOutput.since(begun)));

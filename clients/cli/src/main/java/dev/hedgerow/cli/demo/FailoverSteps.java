@@ -1,12 +1,13 @@
 package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Query;
-import dev.hedgerow.client.Row;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -95,9 +96,10 @@ final class FailoverSteps {
     private static long written(GraphClient graph) {
         Object value =
                 graph.query(
-                                Query.of(
+                                Query.builder(
                                                 "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'SFO'}) RETURN r.flights")
-                                        .at(BRANCH))
+                                        .at(BRANCH)
+                                        .build())
                         .rows()
                         .getFirst()
                         .getFirst();
@@ -111,7 +113,7 @@ final class FailoverSteps {
             throw new IllegalStateException("no node was killed");
         }
         long begun = demoOutput.now();
-        Graph own = node.start().graph(graph).show();
+        Graph own = node.startReady(DemoNodes.PATIENCE).graph(graph).show();
         demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), node.url()));
         Table table = Table.of("", "HEAD", "HOLDS");
         Graph others = cluster.client().graph(graph).show();

@@ -1,10 +1,11 @@
 package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -26,7 +27,7 @@ final class SingleNode implements DemoNodes {
     @Override
     public HedgerowClient start() {
         long begun = demoOutput.now();
-        HedgerowClient client = process.start();
+        HedgerowClient client = process.startReady(DemoNodes.PATIENCE);
         demoOutput.line(
                 "A node started in %s: %s, process %d"
                         .formatted(demoOutput.since(begun), process.url(), process.pid()));
@@ -44,11 +45,11 @@ final class SingleNode implements DemoNodes {
     }
 
     private void kill(String name) {
-        Graph before = process.client().graph(name).show();
+        Graph before = process.client(DemoNodes.PATIENCE).graph(name).show();
         long pid = process.pid();
         process.kill();
         long begun = demoOutput.now();
-        HedgerowClient node = process.start();
+        HedgerowClient node = process.startReady(DemoNodes.PATIENCE);
         demoOutput.line(
                 "killed process %d; up again in %s".formatted(pid, demoOutput.since(begun)));
         Graph after = node.graph(name).show();
@@ -59,8 +60,9 @@ final class SingleNode implements DemoNodes {
         demoOutput.answer(
                 node.graph(name)
                         .query(
-                                Query.of("MATCH (a:Airport) RETURN count(*) AS airports")
-                                        .atLeast(before.commit())),
+                                Query.builder("MATCH (a:Airport) RETURN count(*) AS airports")
+                                        .minCommit(before.commit())
+                                        .build()),
                 1);
         if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
             throw HedgerowException.of(
@@ -70,7 +72,7 @@ final class SingleNode implements DemoNodes {
 
     @Override
     public void stop() {
-        process.stop();
+        process.close();
     }
 
     @Override

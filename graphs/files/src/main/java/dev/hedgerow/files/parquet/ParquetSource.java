@@ -10,24 +10,22 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LogLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a Parquet file; see {@link dev.hedgerow.files.Parquet}. */
 public final class ParquetSource implements RowSource {
-    /** Without this, Hardwood prints which instructions of the processor it uses. */
-    private static final Logger LOG = Logger.getLogger("dev.hardwood");
-
     static {
-        LOG.setLevel(Level.WARNING);
+        // at INFO, Hardwood prints which CPU instructions it uses
+        LogLevels.set("dev.hardwood", Level.WARNING);
     }
 
     private final Path file;

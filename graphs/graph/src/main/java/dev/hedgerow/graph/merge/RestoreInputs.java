@@ -11,6 +11,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -80,6 +81,12 @@ final class RestoreInputs extends MergeInputs {
 
     @Override
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
-        return Restoration.head(request, branch);
+        return head(request, branch);
+    }
+
+    /** The log entry of the restore. */
+    static CommitCodec.Head head(MergeRequest request, BranchRecord branch) {
+        return new CommitCodec.Head(
+                request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
     }
 }

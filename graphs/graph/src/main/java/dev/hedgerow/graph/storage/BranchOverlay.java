@@ -1,7 +1,9 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -25,9 +27,6 @@ public final class BranchOverlay {
     public static final byte[] PRESENT = {1};
 
     private final List<Layer> layers;
-
-    /** The rows of one branch, and the timestamp at which they are read. */
-    public record Layer(BranchKeys space, Reader reader) {}
 
     /** The layers, topmost first. */
     public BranchOverlay(List<Layer> layers) {
@@ -82,7 +81,7 @@ public final class BranchOverlay {
         for (Layer layer : layers) {
             Optional<Entry> entry = layer.reader().get(key.apply(layer.space()));
             if (entry.isPresent()) {
-                return entry.filter(BranchOverlay::isThere);
+                return entry.filter(Layer::isRow);
             }
         }
         return Optional.empty();
@@ -102,7 +101,10 @@ public final class BranchOverlay {
         return scan(range, Reader.PAGE);
     }
 
-    public static boolean isThere(Entry entry) {
-        return entry.value().length > 0;
+    /** The newest commit that this state contains. */
+    public CommitTimestamp head() {
+        return get(BranchKeys::head)
+                .map(entry -> entry.tuple().stamp(0))
+                .orElseThrow(() -> HedgerowException.of(Failure.CORRUPT, "A branch has no head"));
     }
 }

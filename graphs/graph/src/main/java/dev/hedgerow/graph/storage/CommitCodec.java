@@ -114,12 +114,9 @@ public final class CommitCodec {
                 Math.toIntExact(value.number(3)));
     }
 
-    /**
-     * Whether the commit is a merge that can have kept a row; entries without the value are not.
-     */
+    /** Whether the commit is a merge that can have kept a row. */
     public static boolean isSettled(Entry entry) {
-        Tuple value = entry.tuple();
-        return value.size() > 6 && value.bool(6);
+        return entry.tuple().bool(6);
     }
 
     static CommitTimestamp stamp(Key commit) {
@@ -185,7 +182,7 @@ public final class CommitCodec {
                 groups.clear();
                 bytes = 0;
             }
-            Tuple key = key(change.ref());
+            Tuple key = change.ref().tuple();
             group.add(key);
             bytes += Sizes.of(key);
             before = change;
@@ -211,14 +208,6 @@ public final class CommitCodec {
         return a.kind() == b.kind()
                 && a.ref().type() == b.ref().type()
                 && a.ref() instanceof NodeRef == b.ref() instanceof NodeRef;
-    }
-
-    /** The key within its type, as one tuple. */
-    public static Tuple key(Ref ref) {
-        return switch (ref) {
-            case NodeRef node -> node.key();
-            case EdgeRef edge -> Tuple.of(edge.from(), edge.to()).with(edge.key());
-        };
     }
 
     private static String letter(Change.Kind kind) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.Cluster.ChangeLeader;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinRequest;
@@ -43,9 +44,6 @@ final class ClusterRoutes {
                 Route.delete("/v1/cluster/members/{node}", this::remove),
                 Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
     }
-
-    /** The body of a request to change the leader. */
-    record ChangeLeader(String node, Optional<Integer> group) {}
 
     private ClusterUseCases cluster() {
         return restContext.useCases().cluster();

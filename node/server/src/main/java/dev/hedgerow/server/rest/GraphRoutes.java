@@ -1,7 +1,9 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.api.Graph.CreateGraph;
+import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -31,12 +33,6 @@ final class GraphRoutes {
                 Route.post("/v1/graphs/{graph}/rename", this::rename));
     }
 
-    /** The body of a request to create a graph. */
-    record CreateGraph(String name, String schema, Optional<String> file) {}
-
-    /** The new name of a graph. */
-    record Rename(String name) {}
-
     private Reply list(Call call) {
         Principal principal =
                 restContext.caller(call.allowQueryParameters("match", "limit", "after", "sort"));
@@ -56,7 +52,7 @@ final class GraphRoutes {
                             page.graphs().stream().map(GraphViews::graph).toList(),
                             page.next().map(String::valueOf)));
         }
-        List<Graphs.CatalogEntry> entries =
+        List<CatalogEntry> entries =
                 graphs.list(principal, call.given("match").orElse("*"), call.query("after"), limit);
         Optional<String> next =
                 entries.size() == limit ? Optional.of(entries.getLast().name()) : Optional.empty();
@@ -125,7 +121,7 @@ final class GraphRoutes {
         Principal principal =
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.WRITE, "rename a graph");
-        Rename body = call.body(Rename.class);
+        RenameGraph body = call.body(RenameGraph.class);
         return Reply.ok(
                 GraphViews.graph(
                         restContext

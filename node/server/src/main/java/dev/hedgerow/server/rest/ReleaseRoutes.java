@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Release.ChangeRelease;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -14,7 +15,6 @@ import dev.hedgerow.service.ReleaseUseCases;
 import dev.hedgerow.service.ReleaseUseCases.ReleaseAction;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Routes for releases, and for reading a graph into memory. */
 final class ReleaseRoutes {
@@ -28,15 +28,8 @@ final class ReleaseRoutes {
         return List.of(
                 Route.get("/v1/graphs/{graph}/release", this::show),
                 Route.post("/v1/graphs/{graph}/release", this::change),
-                Route.post("/v1/graphs/{graph}/materialize", this::materialize));
+                Route.post("/v1/graphs/{graph}/warm", this::warm));
     }
-
-    /**
-     * A change of a release.
-     *
-     * @param action {@code promote}, {@code rollback} or {@code follow}
-     */
-    record Change(String action, Optional<String> branch, Optional<String> commit) {}
 
     private Reply show(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("branch"));
@@ -51,7 +44,7 @@ final class ReleaseRoutes {
 
     private Reply change(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        Change body = call.body(Change.class);
+        ChangeRelease body = call.body(ChangeRelease.class);
         ReleaseAction action =
                 Arrays.stream(ReleaseAction.values())
                         .filter(each -> ResponseFormats.word(each).equals(body.action()))
@@ -75,14 +68,14 @@ final class ReleaseRoutes {
                                                 call.key(), LockRoutes.token(call)))));
     }
 
-    private Reply materialize(Call call) {
+    private Reply warm(Call call) {
         Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "materialize");
+                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "warm");
         OperationId operation =
                 restContext
                         .useCases()
                         .releases()
-                        .materialize(principal, RestContext.graph(call), call.key());
+                        .warm(principal, RestContext.graph(call), call.key());
         return Reply.json(
                 202,
                 OperationViews.seen(

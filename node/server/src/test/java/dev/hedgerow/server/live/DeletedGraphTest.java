@@ -80,21 +80,6 @@ class DeletedGraphTest {
         }
     }
 
-    @Test
-    void databaseFilesOfEarlierVersionsAreDeletedAtTheStart() throws IOException {
-        Path former;
-        try (var server = new LiveServer(folder)) {
-            former =
-                    Files.createDirectories(
-                            onVolume(server.data(), server.towns("kept")).resolve("1"));
-            Files.writeString(former.resolve("graph.lbug"), "x");
-        }
-        try (var server = new LiveServer(folder)) {
-            assertThat(former).doesNotExist();
-            assertThat(query(server, "kept")).isEqualTo(200);
-        }
-    }
-
     private static int query(LiveServer server, String graph) {
         var body = Map.of("cypher", "MATCH (t:Town) RETURN t");
         return server.post("/v1/graphs/" + graph + "/query", body).status();
@@ -124,7 +109,7 @@ class DeletedGraphTest {
     void renamedGraphIsTheSameUnderItsNewNameOnly() throws IOException {
         try (var server = new LiveServer(folder)) {
             String id = server.towns("before");
-            server.materialized("before");
+            server.warmed("before");
             server.towns("taken");
 
             var taken = server.post("/v1/graphs/before/rename", Map.of("name", "taken"));

@@ -1,5 +1,7 @@
 package dev.hedgerow.server.live;
 
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.HttpServer;
@@ -16,9 +18,7 @@ import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
-import dev.hedgerow.server.status.Readiness;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.server.status.Version;
 import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -148,7 +148,7 @@ final class LiveServer implements AutoCloseable {
         var version = new Version("1", "25", "s", environment.clock().instant());
         var status =
                 new StatusRoutes(
-                        () -> List.of(Readiness.Check.passed("started")),
+                        () -> List.of(NodeStatus.Check.passed("started")),
                         () -> version,
                         meters,
                         environment.random());
@@ -328,9 +328,9 @@ final class LiveServer implements AutoCloseable {
         throw new IllegalStateException(operation + " does not end");
     }
 
-    /** Materializes the graph. */
-    void materialized(String graph) {
-        Answer begun = ask(token, "POST", "/v1/graphs/" + graph + "/materialize", null);
+    /** Warms the graph. */
+    void warmed(String graph) {
+        Answer begun = ask(token, "POST", "/v1/graphs/" + graph + "/warm", null);
         JsonNode ended = ended(begun.text("id"));
         if (!ended.get("state").asString().equals("succeeded")) {
             throw new IllegalStateException(ended.toString());

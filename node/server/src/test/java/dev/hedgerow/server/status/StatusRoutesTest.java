@@ -2,6 +2,8 @@ package dev.hedgerow.server.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Routes;
@@ -42,7 +44,7 @@ class StatusRoutesTest {
         var version = new Version("1", "25", "rocksdb 1", Instant.EPOCH);
         var routes =
                 new StatusRoutes(
-                        () -> List.of(new Readiness.Check("store", ok, ok ? "" : "is closed")),
+                        () -> List.of(new NodeStatus.Check("store", ok, ok ? "" : "is closed")),
                         () -> {
                             await(answering);
                             return version;

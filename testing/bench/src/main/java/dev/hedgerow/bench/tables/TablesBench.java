@@ -3,10 +3,9 @@ package dev.hedgerow.bench.tables;
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
+import dev.hedgerow.bench.MeasuredNode;
 import dev.hedgerow.bench.Memory;
-import dev.hedgerow.bench.NodeProcess;
 import dev.hedgerow.bench.Report;
-import dev.hedgerow.client.AccessKeys;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ public final class TablesBench implements Benchmark {
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
         report.doing("starting %s", DistributionFolder.folder());
-        try (var node = NodeProcess.start(folder.resolve("data"), "--dynamodb-port", "0")) {
+        try (var node = MeasuredNode.start(folder.resolve("data"), "--dynamodb-port", "0")) {
             var targets = new ArrayList<TableTarget>();
             targets.add(target(node));
             targets.addAll(peers);
@@ -84,9 +83,9 @@ public final class TablesBench implements Benchmark {
     }
 
     /** The node as a target, with an access key that has all permissions. */
-    private static TableTarget target(NodeProcess node) {
+    private static TableTarget target(MeasuredNode node) {
         var requested =
-                new AccessKeys.CreateRequest(
+                new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
         AccessKey key = node.client().keys().create(requested);
         return new TableTarget(
@@ -102,7 +101,7 @@ public final class TablesBench implements Benchmark {
         var environment = Map.of("HEDGEROW_HEAP", SMALL_HEAP);
         report.line("with HEDGEROW_HEAP=%s and --store-memory=%s:", SMALL_HEAP, SMALL_STORE);
         try (var node =
-                NodeProcess.start(
+                MeasuredNode.start(
                         data, environment, "--dynamodb-port", "0", "--store-memory", SMALL_STORE)) {
             TableTarget target = target(node);
             fill(target);
@@ -131,7 +130,7 @@ public final class TablesBench implements Benchmark {
         }
     }
 
-    private static void idle(NodeProcess node, Report report) {
+    private static void idle(MeasuredNode node, Report report) {
         ENVIRONMENT.clock().sleep(SETTLING);
         long before = node.processorNanos();
         ENVIRONMENT.clock().sleep(IDLE);
