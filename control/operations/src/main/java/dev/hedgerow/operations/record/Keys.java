@@ -29,7 +29,6 @@ public final class Keys {
     private static final int SCHEDULE = 12;
     private static final int TENANT = 13;
     private static final int TENANT_OPEN = 14;
-    private static final int TENANTS_INDEXED = 15;
 
     private static final int EVENT = 0;
     private static final int PROGRESS = 1;

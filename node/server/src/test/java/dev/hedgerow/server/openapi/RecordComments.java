@@ -48,7 +48,7 @@ record RecordComments(String summary, Map<String, String> components) {
                 public Void visitClass(ClassTree tree, Void unused) {
                     String comment = Trees.instance(task).getDocComment(getCurrentPath());
                     comments.put(tree.getSimpleName().toString(), Objects.toString(comment, ""));
-                    return super.visitClass(tree, unused);
+                    return super.visitClass(tree, null);
                 }
             }.scan(task.parse().iterator().next(), null);
             return Objects.requireNonNull(comments.get(type.getSimpleName()));
