@@ -269,6 +269,8 @@
                 <!-- has a copy of the annotations of JSpecify -->
                 <ignored>org.apache.ratis:ratis-thirdparty-misc</ignored>
                 <ignored>org.junit.jupiter:junit-jupiter-api</ignored>
+                <!-- tests pass a Storage to Stores.open; a test scope would hide it from the store itself -->
+                <ignored>dev.hedgerow:disk</ignored>
                 <ignored>org.junit.jupiter:junit-jupiter-params</ignored>
                 <ignored>com.tngtech.archunit:archunit-junit5-api</ignored>
                 <ignored>com.tngtech.archunit:archunit</ignored>
