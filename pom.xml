@@ -275,6 +275,7 @@
                 <ignored>com.tngtech.archunit:archunit-junit5-api</ignored>
                 <ignored>com.tngtech.archunit:archunit</ignored>
               </ignoredUsedUndeclaredDependencies>
+              <ignoredNonTestScopedDependencies><ignored>dev.hedgerow:disk</ignored></ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
         </executions>

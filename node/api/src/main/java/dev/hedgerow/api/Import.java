@@ -10,13 +10,13 @@ public final class Import {
     private Import() {}
 
     /** Which of several rows with the same key counts. */
-    public enum Repeated {
+    public enum RepeatedKey {
         FIRST,
         LAST
     }
 
     /** What happens to a reference without a node. */
-    public enum Missing {
+    public enum MissingNode {
         CREATE,
         SKIP
     }
@@ -43,8 +43,8 @@ public final class Import {
     public record ImportChoices(
             Optional<String> graph,
             Optional<Map<String, FileChoice>> files,
-            @Constraint(byDefault = "LAST") Optional<Repeated> repeated,
-            @Constraint(byDefault = "CREATE") Optional<Missing> missing) {}
+            @Constraint(byDefault = "LAST") Optional<RepeatedKey> repeated,
+            @Constraint(byDefault = "CREATE") Optional<MissingNode> missing) {}
 
     /**
      * Decisions about a file.

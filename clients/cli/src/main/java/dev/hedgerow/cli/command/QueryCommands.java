@@ -19,6 +19,7 @@ import dev.hedgerow.client.QueryRows;
 import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -92,18 +93,14 @@ public final class QueryCommands {
             throws IOException {
         String text = cypher.equals("-") ? InputFiles.standard() : cypher;
         boolean streamed = format.isStreamed() && !session.json();
-        var query =
-                new Query(
-                        text,
-                        Optional.of(values(parameters)),
-                        graphAddress.at(),
-                        minCommit,
-                        timeout.map(seconds -> (long) (seconds * 1000)),
-                        streamed ? maxRows : maxRows.or(this::shown),
-                        Optional.empty(),
-                        message,
-                        merge,
-                        Optional.of(new Ids(session.environment()).body()));
+        Query.Builder builder = Query.builder(text).parameters(values(parameters));
+        graphAddress.at().ifPresent(builder::at);
+        minCommit.ifPresent(builder::minCommit);
+        timeout.ifPresent(seconds -> builder.timeout(Duration.ofMillis((long) (seconds * 1000))));
+        (streamed ? maxRows : maxRows.or(this::shown)).ifPresent(builder::maxRows);
+        message.ifPresent(builder::message);
+        merge.ifPresent(builder::merge);
+        Query query = builder.id(new Ids(session.environment()).body()).build();
         return streamed ? stream(graphAddress, query, format) : answer(graphAddress, query, format);
     }
 

@@ -79,8 +79,10 @@ class CypherTest {
     }
 
     @Test
-    void missingQueryIsEmpty() {
+    void missingOrBlankQueryIsRejected() {
         assertThat(server.post("/v1/graphs/g/query", Map.of()).text("detail"))
+                .contains("cypher: is missing");
+        assertThat(server.post("/v1/graphs/g/query", Map.of("cypher", " ")).text("detail"))
                 .startsWith("The query is empty");
     }
 

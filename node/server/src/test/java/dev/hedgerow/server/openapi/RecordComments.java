@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.tools.ToolProvider;
 
 /**
@@ -19,8 +20,13 @@ import javax.tools.ToolProvider;
  */
 record RecordComments(String summary, Map<String, String> components) {
 
+    /** The comments of each parsed file, by the simple name of the type. */
+    private static final Map<Class<?>, Map<String, String>> FILES = new ConcurrentHashMap<>();
+
     static RecordComments of(Class<?> type) {
-        String[] parts = comment(type).split("@param\\s+", -1);
+        Map<String, String> file = FILES.computeIfAbsent(type.getNestHost(), RecordComments::parse);
+        String[] parts =
+                Objects.requireNonNull(file.get(type.getSimpleName())).split("@param\\s+", -1);
         var components = new HashMap<String, String>();
         for (int i = 1; i < parts.length; i++) {
             String[] tag = parts[i].split("\\s+", 2);
@@ -37,10 +43,10 @@ record RecordComments(String summary, Map<String, String> components) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    private static String comment(Class<?> type) {
+    private static Map<String, String> parse(Class<?> topLevel) {
         var compiler = ToolProvider.getSystemJavaCompiler();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
-            var source = files.getJavaFileObjects(Repository.source(type.getNestHost().getName()));
+            var source = files.getJavaFileObjects(Repository.source(topLevel.getName()));
             var task = (JavacTask) compiler.getTask(null, files, null, null, null, source);
             var comments = new HashMap<String, String>();
             new TreePathScanner<Void, Void>() {
@@ -51,7 +57,7 @@ record RecordComments(String summary, Map<String, String> components) {
                     return super.visitClass(tree, null);
                 }
             }.scan(task.parse().iterator().next(), null);
-            return Objects.requireNonNull(comments.get(type.getSimpleName()));
+            return comments;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
