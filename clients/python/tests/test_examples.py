@@ -18,7 +18,10 @@ import hedgerow
 def _run(page: Path) -> int:
     """Runs the examples of a page, and returns their number."""
     flags = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
-    failed, tried = doctest.testfile(str(page), module_relative=False, optionflags=flags)
+    # doctest would take the end of a fenced block for output
+    text = page.read_text("utf-8").replace("\n```\n", "\n\n")
+    examples = doctest.DocTestParser().get_doctest(text, {}, page.name, str(page), 0)
+    failed, tried = doctest.DocTestRunner(optionflags=flags).run(examples)
     assert failed == 0
     return tried
 
@@ -27,7 +30,7 @@ def test_readme() -> None:
     assert _run(Path(__file__).parents[1] / "README.md") > 15
 
 
-def test_readme_of_the_repository(db: hedgerow.Client) -> None:
+def test_page_about_python(db: hedgerow.Client) -> None:
     flights = db.create_graph("flights", FLIGHTS / "flights.pg")
     routes = pandas.read_csv(FLIGHTS / "flights-airport.csv")
     flights.load(
@@ -35,7 +38,7 @@ def test_readme_of_the_repository(db: hedgerow.Client) -> None:
         {"Route": routes.set_axis(["from", "to", "flights"], axis=1)},
     )
 
-    assert _run(ROOT / "README.md") == 3
+    assert _run(ROOT / "docs/python.md") == 3
 
 
 def test_notebook(monkeypatch: pytest.MonkeyPatch) -> None:

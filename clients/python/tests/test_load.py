@@ -72,7 +72,7 @@ def test_invalid_rows_are_listed_and_nothing_is_written(shop: Graph) -> None:
 
     assert caught.value.took_effect is False
     assert str(caught.value).splitlines()[0].endswith("nothing was written")
-    assert "Customer:2: visits: 'many' is not a whole number" in str(caught.value)
+    assert "Customer:2: visits: expected an integer from" in str(caught.value)
     assert {each.place for each in caught.value.violations} == {"Customer:1", "Customer:2"}
     assert shop.info().counts.get("Customer", 0) == 0
 

@@ -89,7 +89,7 @@ def _find(
         )
     if data is not None:
         raise UnavailableError(
-            f"No node runs on the data folder {data}",
+            f"No node runs on the data directory {data}",
             code="unavailable",
             fix=f"start it with 'hedgerow up --data {data}'",
         )
@@ -118,7 +118,7 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
 
 
 def _running(home: Path, data: Path | None) -> list[_RunningNode]:
-    """The nodes that run on this machine, or only the node of the data folder."""
+    """The nodes that run on this machine, or only the node of the data directory."""
     if data is not None:
         return _read([data / "node.json"])
     here = _read([Path("hedgerow-data", "node.json")])
@@ -157,7 +157,7 @@ def _is_alive(pid: int) -> bool:
 
 
 def _token(data: Path) -> str | None:
-    """The administrator's token of a data folder, if this user can read it."""
+    """The administrator's token of a data directory, if this user can read it."""
     try:
         return (data / "token").read_text("utf-8").strip() or None
     except OSError:

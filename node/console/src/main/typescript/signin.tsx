@@ -34,7 +34,7 @@ export function SignIn({ again = false }: { again?: boolean }) {
                 <p>
                     {again ? "Nothing on this page is lost. " : ""}
                     Open the link that <code>hedgerow up</code> prints, or enter an access token. The administrator's is
-                    in the file <code>token</code> of the data folder.
+                    in the file <code>token</code> of the data directory.
                 </p>
                 <label htmlFor="token">Access token</label>
                 <input

@@ -4,7 +4,7 @@ import { cell, text } from "../base/values";
 import { name } from "../query/names";
 
 const FORMATS: [RegExp, RegExp, string][] = [
-    [/^[IU](32|64)/, /^-?\d{1,20}$/, "a whole number"],
+    [/^[IU](32|64)/, /^-?\d{1,20}$/, "an integer"],
     [/^(F32|F64|Decimal)/, /^-?\d*\.?\d+(e[+-]?\d+)?$/i, "a number"],
     [
         /^DateTime/,

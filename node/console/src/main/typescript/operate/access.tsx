@@ -43,7 +43,7 @@ function Revoke({ path, name }: { path: string; name: string }) {
                         }}
                     >
                         <h2>Revoke {name}?</h2>
-                        <p className="muted">The next request with it is refused. This cannot be undone.</p>
+                        <p className="muted">The next request with it is rejected. This cannot be undone.</p>
                         {error && <Failure error={error} />}
                         <div className="row">
                             <Button primary type="submit" autoFocus>

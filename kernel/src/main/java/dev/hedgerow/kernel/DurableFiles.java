@@ -54,7 +54,7 @@ public final class DurableFiles {
             Files.createDirectories(folder);
             missing.reversed().forEach(made -> sync(parent(made)));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be made".formatted(folder));
+            throw HedgerowException.ofFile(e, "folder %s could not be created".formatted(folder));
         }
     }
 

@@ -37,7 +37,7 @@ public enum Failure {
     NOT_READY(Kind.UNAVAILABLE, "The node is not ready yet"),
     SHUTTING_DOWN(Kind.UNAVAILABLE, "The node is shutting down"),
     OVERLOADED(Kind.UNAVAILABLE, "The server is overloaded"),
-    NO_CAPACITY(Kind.UNAVAILABLE, "No volume has room"),
+    NO_CAPACITY(Kind.UNAVAILABLE, "No volume has free capacity"),
     DEADLINE_EXCEEDED(Kind.UNAVAILABLE, "The deadline has passed"),
     BEHIND(Kind.UNAVAILABLE, "Readers do not see the requested commit yet"),
     UNAVAILABLE(Kind.UNAVAILABLE, "The service cannot answer now"),

@@ -50,7 +50,7 @@ public final class FolderLock implements AutoCloseable {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
-                    "The folder %s cannot be locked: %s".formatted(folder, e.getMessage()));
+                    "The directory %s cannot be locked: %s".formatted(folder, e.getMessage()));
         }
     }
 
@@ -69,7 +69,7 @@ public final class FolderLock implements AutoCloseable {
             channel.close();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The lock of a folder cannot be released");
+                    e, Failure.INPUT_OUTPUT, "The lock of a directory cannot be released");
         }
     }
 }

@@ -46,7 +46,7 @@ public final class PrivateFolders {
             return true;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "folder %s could not be closed to other users".formatted(folder));
+                    e, "folder %s could not be made private".formatted(folder));
         }
     }
 

@@ -324,6 +324,52 @@ class CommandsTest {
     }
 
     @Test
+    void schemaIsAppliedWithoutATerminalOnlyWithYes() throws IOException {
+        String schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }").toString();
+        node.answers(
+                """
+                {"graph": "g", "branch": "main", "version": 1, "result": 2, "steps": ["add A"], "refusals": []}\
+                """);
+        node.answers(
+                "/v1/schema/plan",
+                """
+                {"plans": [{"steps": ["add A"], "refusals": [], "graphs": ["g"]}]}\
+                """);
+
+        for (String graphs : List.of("g", "g*")) {
+            node.forget();
+            assertThat(run("schema", "apply", graphs, schema)).isEqualTo(2);
+            assertThat(out()).contains("add A");
+            assertThat(err()).contains("Nothing was changed: add --yes");
+        }
+        assertThat(node.asked()).noneMatch(request -> request.contains("/apply"));
+
+        assertThat(run("schema", "apply", "g", schema, "--yes")).isZero();
+        assertThat(node.asked().getLast()).startsWith("POST /v1/graphs/g/schema/apply");
+    }
+
+    @Test
+    void checksRunAtOneCommitAndAFailureSetsTheExitCode() {
+        node.answers(
+                "/v1/graphs/g/queries",
+                """
+                {"graph": "g", "commit": "co_1", "queries": [
+                 {"name": "priced", "kind": "check", "cypher": "RETURN 1", "parameters": {}, "commit": "co_0"},
+                 {"name": "total", "kind": "watched", "cypher": "RETURN 2", "parameters": {}, "commit": "co_0"}]}\
+                """);
+        node.answers(
+                """
+                {"graph": "g", "at": "co_1", "commit": "co_1", "columns": [{"name": "sku", "type": "STRING"}],
+                 "rows": [["tea"]], "truncated": false, "statistics": {"rows": 1}}\
+                """);
+
+        assertThat(run("check", "run", "g@dev")).isEqualTo(4);
+
+        assertThat(out()).isEqualTo("FAILED  priced\n  sku\n  tea\n");
+        assertThat(node.asked().getLast()).contains("RETURN 1", "\"at\":\"co_1\"");
+    }
+
+    @Test
     void schemaFileIsAnArgumentOrAnOption() throws IOException {
         Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
         node.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
@@ -351,7 +397,7 @@ class CommandsTest {
 
         assertThat(out())
                 .contains("2 graphs:", "  add A.b: I32?", "  in cust/1, cust/2")
-                .contains("1 graph cannot be brought to this schema:", "  A.a: it is gone");
+                .contains("1 graph cannot be migrated to this schema:", "  A.a: it is gone");
         assertThat(run("schema", "plan", "cust/*@dev", schema.toString())).isEqualTo(2);
     }
 
@@ -422,7 +468,7 @@ class CommandsTest {
         String data = home.resolve("data").toString();
 
         assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
-        assertThat(err()).contains("No node runs on the data folder " + data, "hedgerow up --data");
+        assertThat(err()).contains("No node runs on the data directory " + data, "hedgerow up --data");
     }
 
     @Test
@@ -438,6 +484,7 @@ class CommandsTest {
             pages =
                     files.filter(Files::isRegularFile)
                             .map(page -> page.getFileName().toString().replace(".md", ""))
+                            .filter(page -> !page.equals("README"))
                             .toList();
         }
 

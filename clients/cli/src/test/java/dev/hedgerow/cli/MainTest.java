@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class MainTest {
     private static final Set<String> VERBS =
             Set.of(
-                    "Ask", "Back", "Cancel", "Check", "Choose", "Close", "Count", "Create",
+                    "Add", "Back", "Cancel", "Check", "Choose", "Close", "Count", "Create",
                     "Delete", "Explain", "Export", "Find", "Follow", "Insert", "Let", "List",
-                    "Load", "Merge", "Migrate", "Pin", "Print", "Read", "Rename", "Return",
+                    "Load", "Merge", "Migrate", "Open", "Pin", "Print", "Read", "Rename", "Return",
                     "Revoke", "Run", "Serve", "Set", "Show", "Start", "Undo", "Write");
 
     private final AnsweringNode node = new AnsweringNode();
@@ -42,7 +42,7 @@ class MainTest {
     void withoutArgumentsItExplainsItself() {
         assertThat(run()).isZero();
         assertThat(out())
-                .contains("Begin:", "demo ", "up ", "hedgerow import", "--output")
+                .contains("Getting started:", "demo ", "up ", "hedgerow import", "--output")
                 .contains("load", "warm", "placement");
         assertThat(err()).isEmpty();
     }
@@ -54,6 +54,26 @@ class MainTest {
             assertThat(run(arguments)).as(verb).isZero();
         }
         assertThat(out()).contains("Usage: hedgerow load", "--edge", "--url");
+    }
+
+    @Test
+    void helpOfACommandHasOnlyItsOwnOptions() {
+        assertThat(run("branch", "merge", "--help")).isZero();
+
+        assertThat(out())
+                .startsWith("Usage: hedgerow branch merge GRAPH FROM [OPTIONS]")
+                .contains("--preview")
+                .doesNotContain("--token", "--verbose", "--version");
+    }
+
+    @Test
+    void helpListsTheCommandsThatTheLauncherRuns() {
+        assertThat(run("help")).isZero();
+        assertThat(out()).contains("  cluster ", "  backup ").doesNotContain("  restore ");
+        assertThat(run("cluster", "--help")).isZero();
+        assertThat(out()).contains("  init ");
+        assertThat(run("backup", "--help")).isZero();
+        assertThat(out()).contains("  create ", "  check ", "  restore ", "hedgerow graph restore");
     }
 
     /** The lines {@code NAME DESCRIPTION} of an overview. */
@@ -179,7 +199,7 @@ class MainTest {
     @Test
     void helpExplainsACommandAtAnyDepth() {
         assertThat(run("help")).isZero();
-        assertThat(out()).contains("Begin:", "warm");
+        assertThat(out()).contains("Getting started:", "warm");
         node.forget();
         assertThat(run("help", "query")).isZero();
         assertThat(out()).contains("hedgerow query", "--min-commit");

@@ -2,6 +2,7 @@ package dev.hedgerow.client;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.QueryResult;
@@ -12,6 +13,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,50 @@ public final class GraphClient {
     public History.Branch deleteBranch(String name) {
         String path = path("/branches/" + Paths.segment(name));
         return transport.delete(path, null, History.Branch.class);
+    }
+
+    /** Sets whether only merges of reviews, and administrators, can change a branch. */
+    public History.Branch protectBranch(String name, boolean isProtected) {
+        String path = path("/branches/" + Paths.segment(name));
+        return transport.put(path, Map.of("protected", isProtected), History.Branch.class);
+    }
+
+    /** All checks, watched and saved queries of a view, read at one commit. */
+    public GraphQuery.GraphQueries savedQueries(Optional<String> at) {
+        GraphQuery.GraphQueries page = savedQueries(at, Optional.empty());
+        var all = new ArrayList<>(page.queries());
+        while (page.next().isPresent()) {
+            page = savedQueries(Optional.of(page.commit()), page.next());
+            all.addAll(page.queries());
+        }
+        return new GraphQuery.GraphQueries(page.graph(), page.commit(), all, Optional.empty());
+    }
+
+    private GraphQuery.GraphQueries savedQueries(Optional<String> at, Optional<String> after) {
+        Paths path = Paths.graph(graph, "/queries").with("at", at).with("after", after);
+        return transport.get(path.toString(), GraphQuery.GraphQueries.class);
+    }
+
+    /**
+     * Adds or replaces a query of a branch, as one commit.
+     *
+     * @param kind {@code check}, {@code watched} or {@code saved}
+     */
+    public GraphQuery.GraphQueries saveQuery(
+            String branch, String name, String kind, String cypher) {
+        Map<String, String> body = Map.of("kind", kind, "cypher", cypher);
+        return transport.put(queryPath(branch, name), body, GraphQuery.GraphQueries.class);
+    }
+
+    /** Deletes a query of a branch, as one commit. */
+    public GraphQuery.GraphQueries deleteQuery(String branch, String name) {
+        return transport.delete(queryPath(branch, name), null, GraphQuery.GraphQueries.class);
+    }
+
+    private String queryPath(String branch, String name) {
+        return Paths.graph(graph, "/queries/" + Paths.segment(name))
+                .with("on", Optional.of(branch))
+                .toString();
     }
 
     /** The history of a branch, newest first. */

@@ -187,7 +187,7 @@ public record Load(
         static List<Part> file(Path file, List<Path> copies) {
             if (Files.isDirectory(file)) {
                 throw ClientException.local(
-                        Failure.INVALID_REQUEST, "%s is a folder, not a file".formatted(file));
+                        Failure.INVALID_REQUEST, "%s is a directory, not a file".formatted(file));
             }
             if (Files.exists(file) && !Files.isReadable(file)) {
                 throw ClientException.local(

@@ -114,7 +114,7 @@ public final class LocalVolumes implements VolumeProvider {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
                     ("volume %s at %s was attached under epoch %d; instance %s "
-                                    + "comes with the older %d and is refused")
+                                    + "comes with the older %d and is rejected")
                             .formatted(
                                     manifest.volume(), folder, manifest.epoch(), instance, epoch));
         }

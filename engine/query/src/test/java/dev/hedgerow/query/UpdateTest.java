@@ -177,7 +177,7 @@ final class UpdateTest {
                     ROWS_INVALID | CREATE (:Person {id: 1}) | Person[1]: exists already (use MERGE to find or create it)
                     ROWS_INVALID | CREATE (:Person {name: 'x'}) | id is part of the key of Person and missing
                     ROWS_INVALID | CREATE (:Person {id: 5, age: 200}) | Person[5]: age: 200 is not in the range 0..150
-                    ROWS_INVALID | CREATE (:Person {id: 5, age: 'old'}) | is not a whole number
+                    ROWS_INVALID | CREATE (:Person {id: 5, age: 'old'}) | expected an integer
                     ROWS_INVALID | CREATE (:Person {id: 5, email: 'ada@x'}) | have the same `email`
                     ROWS_INVALID | CREATE (:Note) | `text` is missing; every Note needs a value (String)
                     ROWS_INVALID | MATCH (p:Person {id: 1}) SET p.name = date() | convert it with toString()

@@ -155,7 +155,7 @@ final class JsonLinesTest {
                         e -> assertThat(e.failure()).isEqualTo(Failure.INPUT_OUTPUT))
                 .hasMessageContaining("none.jsonl")
                 .hasMessageContaining("no such file");
-        assertThatThrownBy(() -> JsonLines.open(folder)).hasMessageContaining("it is a folder");
+        assertThatThrownBy(() -> JsonLines.open(folder)).hasMessageContaining("it is a directory");
     }
 
     @Test

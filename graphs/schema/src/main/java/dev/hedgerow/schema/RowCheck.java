@@ -280,7 +280,7 @@ public final class RowCheck {
                 List.of(
                         new Violation(
                                 place,
-                                "%s has no key; name one by its id, a text of 1 to %d characters"
+                                "%s has no key; name one by its id, a string of 1 to %d characters"
                                         .formatted(type.name(), ID_MAX))));
     }
 }

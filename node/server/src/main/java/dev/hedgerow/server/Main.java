@@ -58,31 +58,6 @@ public final class Main {
 
     private static final System.Logger LOG = System.getLogger(Main.class.getName());
 
-    private static final String CONFIG_HELP =
-            """
-            hedgerow config show [--SETTING VALUE …]   shows each setting and where it comes from
-            hedgerow config reference                  explains all settings
-
-            'config show' takes the options of 'hedgerow up', and reads the same file and environment.\
-            """;
-
-    private static final String CLUSTER_HELP =
-            """
-            hedgerow cluster init --data DIR [--cluster-address HOST:PORT]
-
-            Makes a stopped node the first member of a new cluster. Its data is the data of the cluster.
-            Other nodes reach it at the address, which is 127.0.0.1:7421 unless it is given.\
-            """;
-
-    private static final String RESTORE_HELP =
-            """
-            hedgerow restore BACKUP --data DIR   creates a data folder from a backup
-            hedgerow restore BACKUP --check      verifies a backup
-
-            BACKUP is a folder that 'hedgerow backup' created. DIR must be empty or not exist.
-            Start the restored node with 'hedgerow up --data DIR'.\
-            """;
-
     private final NodeConfiguration configuration;
     private final Environment world;
     private final RestContext restContext;
@@ -110,13 +85,7 @@ public final class Main {
         List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
         try {
             if (words.contains("--help")) {
-                print(
-                        switch (command) {
-                            case "config" -> CONFIG_HELP;
-                            case "restore" -> RESTORE_HELP;
-                            case "cluster" -> CLUSTER_HELP;
-                            default -> help();
-                        });
+                print(help());
                 return;
             }
             if (words.contains("--version")) {
@@ -127,8 +96,8 @@ public final class Main {
                 print(config(rest).stripTrailing());
                 return;
             }
-            if (command.equals("restore")) {
-                print(restore(rest));
+            if (command.equals("backup")) {
+                print(backup(rest));
                 return;
             }
             if (command.equals("cluster")) {
@@ -187,22 +156,25 @@ public final class Main {
         }
     }
 
-    /** {@code restore BACKUP --data DIR}, or {@code restore BACKUP --check}. */
-    private static String restore(List<String> words) {
-        if (words.size() == 2 && words.get(1).equals("--check")) {
-            Path folder = Path.of(words.getFirst());
+    /** {@code backup check BACKUP}, or {@code backup restore BACKUP --data DIR}. */
+    private static String backup(List<String> words) {
+        if (words.size() == 2 && words.getFirst().equals("check")) {
+            Path folder = Path.of(words.get(1));
             Backup whole = Backups.verify(folder);
             return "The backup is complete: %,d bytes up to %s%s"
                     .formatted(whole.bytes(), whole.stamp().instant(), warning(folder));
         }
-        if (words.size() != 3 || !words.get(1).equals("--data")) {
+        if (words.size() != 4
+                || !words.getFirst().equals("restore")
+                || !words.get(2).equals("--data")) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Expected 'hedgerow restore BACKUP --data DIR' or 'hedgerow restore BACKUP"
-                            + " --check'");
+                    "Expected 'hedgerow backup restore BACKUP --data DIR' or 'hedgerow backup check"
+                            + " BACKUP'");
         }
-        Path data = Path.of(words.get(2));
-        Backup backup = RestoredDataFolder.restore(Path.of(words.getFirst()), data);
+        Path source = Path.of(words.get(1));
+        Path data = Path.of(words.get(3));
+        Backup backup = RestoredDataFolder.restore(source, data);
         return """
         Restored %,d bytes up to %s into %s
         Start it with: hedgerow up --data %s
@@ -213,7 +185,7 @@ public final class Main {
                         backup.stamp().instant(),
                         data,
                         data,
-                        warning(Path.of(words.getFirst())));
+                        warning(source));
     }
 
     /** A warning about a backup that other users can read. */
@@ -225,7 +197,7 @@ public final class Main {
     }
 
     private static String help() {
-        var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a node\n\n");
+        var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a server\n\n");
         for (NodeOption nodeOption : NodeOption.values()) {
             String sentence = nodeOption.meaning();
             int end = sentence.indexOf(". ");
@@ -328,7 +300,7 @@ public final class Main {
     /** Ends the process at once: to close the node would need the disk that has failed. */
     private static void end(HedgerowException failure) {
         String message =
-                "%s. This node ends, and the others of its cluster go on. Start it again; if its disk is full, it continues when there is room"
+                "%s. This node exits; the rest of its cluster continues. Start it again; if its disk is full, it continues when space is available"
                         .formatted(failure.getMessage());
         LOG.log(Level.ERROR, message, failure);
         System.err.println("hedgerow: " + message);

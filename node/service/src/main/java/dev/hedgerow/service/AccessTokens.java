@@ -128,7 +128,7 @@ public final class AccessTokens {
                                 HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
                                         "The access token is not known here; send the one in the"
-                                                + " node's data folder, or ask for one"));
+                                                + " node's data directory, or ask for one"));
         token.expires()
                 .filter(end -> !environment.clock().instant().isBefore(end))
                 .ifPresent(end -> {

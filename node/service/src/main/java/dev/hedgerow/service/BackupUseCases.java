@@ -60,7 +60,7 @@ public final class BackupUseCases {
         Backup backup = serviceDependencies.store().backup(target);
         LOG.log(
                 Level.INFO,
-                "backup up to {0} in {1} made by {2}",
+                "backup up to {0} in {1} created by {2}",
                 backup.stamp(),
                 folder,
                 principal.actor());
@@ -89,6 +89,6 @@ public final class BackupUseCases {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%s' is not an absolute path of a folder on the node's machine".formatted(folder));
+                "'%s' is not an absolute path of a directory on the node's machine".formatted(folder));
     }
 }

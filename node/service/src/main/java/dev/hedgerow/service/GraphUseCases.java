@@ -121,7 +121,7 @@ public final class GraphUseCases {
                 tx,
                 serviceDependencies.graphs().counter(principal.tenant(), principal.actor()),
                 quotas.token().graphs(),
-                "%s has made %%d graphs, which is the limit (token-graphs): delete some first"
+                "%s has created %%d graphs, which is the limit (token-graphs): delete some first"
                         .formatted(principal.actor()));
     }
 

@@ -105,7 +105,7 @@ public final class KeyUseCases {
         }
         LOG.log(
                 Level.INFO,
-                "access key {0} for {1} made by {2}: {3} on {4}",
+                "access key {0} for {1} created by {2}: {3} on {4}",
                 made.id(),
                 made.name(),
                 principal.actor(),

@@ -237,7 +237,7 @@ public final class SchemaUseCases {
         if (!plannedMigration.refusals().isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
-                    "The graph %s cannot be brought to this schema; nothing was changed"
+                    "The graph %s cannot be migrated to this schema; nothing was changed"
                             .formatted(plannedMigration.graph()),
                     plannedMigration.refusals());
         }

@@ -2,6 +2,7 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.kernel.GraphId;
+import java.util.ArrayList;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -37,7 +38,16 @@ public record Scope(Optional<NavigableSet<GraphId>> graphs, Optional<String> bra
         return graphs.isEmpty() && branches.isEmpty();
     }
 
-    /** {@code all graphs}, for messages. */
+    /** What a scope that is not {@link #isWhole whole} allows, to follow "restricted to". */
+    public String restriction() {
+        var limits = new ArrayList<String>();
+        graphs.ifPresent(some -> limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
+        branches.ifPresent(prefix ->
+                limits.add(prefix.isEmpty() ? "reading" : "branches that begin with '" + prefix + "'"));
+        return String.join(" and to ", limits);
+    }
+
+    /** {@code all graphs}, for logs. */
     @Override
     public String toString() {
         String which =

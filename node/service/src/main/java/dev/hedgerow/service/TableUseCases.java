@@ -22,7 +22,7 @@ public final class TableUseCases {
     /** The maximum length of a stored response for repeated requests. */
     private static final int KEPT_MAX = 64 << 10;
 
-    private static final String REFUSED = "refused ";
+    private static final String REFUSED = "rejected ";
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
@@ -142,7 +142,7 @@ public final class TableUseCases {
 
     private static String sentence(String operation, ApiResponse apiResponse) {
         return apiResponse.sentence().isEmpty()
-                ? "%s was refused with %s".formatted(operation, apiResponse.error())
-                : "%s was refused: %s".formatted(operation, apiResponse.sentence());
+                ? "%s was rejected with %s".formatted(operation, apiResponse.error())
+                : "%s was rejected: %s".formatted(operation, apiResponse.sentence());
     }
 }

@@ -98,7 +98,7 @@ public final class TokenUseCases {
         }
         LOG.log(
                 Level.INFO,
-                "token {0} for {1} made by {2}: {3}, {4}",
+                "token {0} for {1} created by {2}: {3}, {4}",
                 token.id(),
                 token.actor(),
                 principal.actor(),

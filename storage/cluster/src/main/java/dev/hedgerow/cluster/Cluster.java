@@ -174,7 +174,7 @@ public final class Cluster {
             log.close();
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s runs already at %s, so %s is a copy of its data folder. A copy cannot be used: let a new node join with an empty folder"
+                    "%s runs already at %s, so %s is a copy of its data directory. A copy cannot be used: let a new node join with an empty directory"
                             .formatted(self(), settings.address(), data));
         }
     }

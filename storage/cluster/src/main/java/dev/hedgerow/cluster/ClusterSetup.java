@@ -240,7 +240,7 @@ public final class ClusterSetup {
             Map<?, ?> problem = Json.read(response.body(), Map.class);
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
-                    "%s refused this node: %s".formatted(member, problem.get("detail")));
+                    "%s rejected this node: %s".formatted(member, problem.get("detail")));
         } catch (IOException | JacksonException e) {
             throw HedgerowException.causedBy(
                     e,

@@ -149,7 +149,7 @@ final class MemberRequests {
         if (records.isRemoved(node)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s was removed from the cluster; let it join again with an empty data folder"
+                    "%s was removed from the cluster; let it join again with an empty data directory"
                             .formatted(node));
         }
         log.members().add(node, address);

@@ -142,7 +142,7 @@ record StoreDownload(
                 throw HedgerowException.causedBy(
                         e,
                         e.failure(),
-                        "The copy of the store cannot be written: %s. Make room in %s, and start the node again; it continues to join"
+                        "The copy of the store cannot be written: %s. Free disk space in %s, and start the node again; it continues to join"
                                 .formatted(e.getMessage(), data));
             }
             LOG.log(Level.WARNING, "The store could not be copied: {0}", e.getMessage());

@@ -520,7 +520,7 @@ class ClusterTest {
         assertFailure(
                 () -> copied.open(StoreOptions.DEFAULT),
                 Failure.WRONG_STATE,
-                "is a copy of its data folder");
+                "is a copy of its data directory");
         write(founder.store(), 1);
         assertThat(has(founder.store(), 1)).isTrue();
     }

@@ -185,7 +185,7 @@ class BadInputTest {
 
     @Test
     void unknownTokenIsRefusedAndSaysWhereOneIs() {
-        ended(command.run(node, "log", "towns", "--token", "wrong"), 6, "token", "data folder");
+        ended(command.run(node, "log", "towns", "--token", "wrong"), 6, "token", "data directory");
         var shown = command.run(node, "--token", "hr_0000", "graph", "show", "towns");
         ended(shown, 6, "token");
     }

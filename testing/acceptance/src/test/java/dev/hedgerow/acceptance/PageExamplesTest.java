@@ -54,24 +54,21 @@ final class PageExamplesTest {
                         .replace("/backups/", folder.resolve(page) + "/")
                         .replace("/var/lib/", folder + "/");
         return PageExamples.of(text).stream()
-                .filter(example -> !example.command().startsWith("hedgerow up "))
+                .filter(example -> !example.command().matches("hedgerow up( .*)?"))
                 .filter(example -> !example.command().startsWith("hedgerow table "))
                 .toList();
     }
 
+    /** The page about REST continues with the graph of the tutorial. */
     @Test
-    void readmeWorksAsWritten() throws IOException {
+    void readmeAndTutorialWorkAsWritten() throws IOException {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(FLIGHTS.resolve(file), folder.resolve(file));
         }
-        Files.writeString(
-                folder.resolve("bad.csv"),
-                """
-                iata,name,city,state,country,latitude,longitude
-                00M,Thigpen,Bay Springs,MS,USA,north,-89.2
-                ,Livingston Municipal,Livingston,TX,USA,30.7,-95.0
-                """);
-        List<Example> examples = examples("README.md");
+        var examples = new ArrayList<Example>();
+        for (String page : List.of("README.md", "docs/tutorial.md", "docs/rest-api.md")) {
+            examples.addAll(examples(page));
+        }
 
         assertThat(examples).filteredOn(example -> example.command().startsWith("curl")).hasSize(7);
         assertThat(examples).hasSizeGreaterThan(25);
@@ -82,9 +79,8 @@ final class PageExamplesTest {
     @Test
     void pagesForUsersWorkAsWritten() throws IOException {
         String schemas = Files.readString(ROOT.resolve("docs/schema-language.md"));
-        String shop =
-                schemas.substring(
-                        schemas.indexOf("    // A shop."), schemas.indexOf("    hedgerow"));
+        int start = schemas.indexOf("// A shop.");
+        String shop = schemas.substring(start, schemas.indexOf("```", start));
         Files.writeString(folder.resolve("shop.pg"), shop);
         var examples = new ArrayList<Example>();
         examples.addAll(examples("docs/schema-language.md"));
@@ -93,6 +89,7 @@ final class PageExamplesTest {
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/cypher.md"));
         examples.addAll(examples("docs/agents.md"));
+        examples.addAll(examples("docs/reviews.md"));
         examples.addAll(examples("docs/operating-a-node.md"));
         examples.addAll(examples("docs/dynamodb-api.md"));
 
@@ -107,24 +104,25 @@ final class PageExamplesTest {
                 """
                 Text
 
-                    URL=%s
-                    curl -s $URL/readyz
+                ```console
+                $ URL=%s
+                $ curl -s $URL/readyz
+                {"status":"ready",…}
+                $ curl -s $URL/v1/nothing
+                $ curl -s -H "Authorization: Bearer $HEDGEROW_TOKEN" $URL/v1/graphs -d '{"name": "a
+                  b"}'
+                $ curl -s $URL/healthz
+                {"status":"other"}
+                ```
 
-                    {"status":"ready",…}
-
-                    curl -s $URL/v1/nothing
-                    curl -s -H "Authorization: Bearer $HEDGEROW_TOKEN" $URL/v1/graphs -d '{"name": "a
-                      b"}'
-                    curl -s $URL/healthz
-
-                    {"status":"other"}
-
-                    $ hedgerow graph list --nothing
+                ```bash
+                hedgerow graph list --nothing
+                ```
                 """
                         .formatted(node.url());
 
         assertThat(PageExamples.run(node, folder, PageExamples.of(page)))
                 .extracting(problem -> problem.substring(0, problem.indexOf(':')))
-                .containsExactly("line 8", "line 9", "line 11", "line 15");
+                .containsExactly("line 7", "line 8", "line 10", "line 15");
     }
 }

@@ -24,9 +24,11 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 
-/** Compares the example of the README with this code, and runs it. */
+/** Compares the Java example of the page about the DynamoDB API with this code, and runs it. */
 @Timeout(300)
 final class ReadmeTest {
+    private static final Path PAGE = Repository.file("docs/dynamodb-api.md");
+
     @TempDir Path folder;
 
     private static Map<String, AttributeValue> run(URI port, String id, String secret) {
@@ -70,10 +72,10 @@ final class ReadmeTest {
         // end of the example
     }
 
-    /** The README's key can create its table, and its commands show the table. */
+    /** The page's key can create its table, and its commands show the table. */
     @Test
-    void exampleRunsWithTheKeyOfTheReadme() throws IOException {
-        List<Example> examples = PageExamples.of(Files.readString(Repository.file("README.md")));
+    void exampleRunsWithTheKeyOfThePage() throws IOException {
+        List<Example> examples = PageExamples.of(Files.readString(PAGE));
         try (var node = new Node(folder)) {
             PackagedNode packaged = node.packaged();
             List<Example> key =
@@ -98,13 +100,13 @@ final class ReadmeTest {
                     examples.stream()
                             .filter(example -> example.command().startsWith("hedgerow table"))
                             .toList();
-            assertThat(table).hasSize(2);
+            assertThat(table).hasSize(3);
             assertThat(PageExamples.run(packaged, folder, table)).isEmpty();
         }
     }
 
     @Test
-    void readmeSaysTheSame() throws IOException {
+    void pageSaysTheSame() throws IOException {
         Path module = Path.of("").toAbsolutePath();
         String source =
                 Files.readString(
@@ -116,8 +118,8 @@ final class ReadmeTest {
                         source.indexOf("        // end of the " + "example\n"));
         String example =
                 code.lines()
-                        .map(line -> "    " + line.substring(Math.min(8, line.length())))
+                        .map(line -> line.substring(Math.min(8, line.length())))
                         .collect(Collectors.joining("\n"));
-        assertThat(Files.readString(module.resolveSibling("README.md"))).contains(example);
+        assertThat(Files.readString(PAGE)).contains(example);
     }
 }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * The shell examples of a Markdown page, with the output that the page shows. Tests run them as a
  * reader would copy them, so that a wrong example fails.
  *
- * <p>A command is an indented line after {@code $}, or one that begins with a program or an
- * assignment. It continues after a backslash and inside single quotes. The rest of the block is its
- * output, as is a following block of JSON.
+ * <p>In a fenced block of the language {@code console}, a command follows {@code $}, and other
+ * lines are its output. In one of {@code bash}, a command begins with a program that tests have, or
+ * with an assignment. A command continues after a backslash and inside single quotes.
  */
 public final class PageExamples {
     private static final Pattern COMMAND =
-            Pattern.compile("\\$ .*|(hedgerow|curl|printf|gzip|gunzip|export) .*|[A-Z]+=.*");
+            Pattern.compile("(hedgerow|curl|printf|gzip|gunzip|export) .*|[A-Z]+=.*");
 
     /** Parts of a shown output that differ from run to run. */
     private static final Pattern VARIABLE =
@@ -56,28 +56,24 @@ public final class PageExamples {
     public static List<Example> of(String page) {
         var examples = new ArrayList<Example>();
         @Nullable Example last = null;
-        boolean gap = false;
+        String language = "";
         int number = 0;
         for (String line : page.split("\n", -1)) {
             number++;
-            if (line.isBlank()) {
-                gap = true;
-                continue;
-            }
-            String text = line.startsWith("    ") ? line.substring(4) : "";
-            if (text.isEmpty()) {
+            boolean console = language.equals("console");
+            if (line.startsWith("```")) {
+                language = line.substring(3);
                 last = null;
             } else if (last != null && isOpen(last.command())) {
-                last = new Example(last.line(), last.command() + "\n" + text, "");
+                last = new Example(last.line(), last.command() + "\n" + line, "");
                 examples.set(examples.size() - 1, last);
-            } else if (COMMAND.matcher(text).matches()) {
-                last = new Example(number, text.replaceFirst("^\\$ ", ""), "");
+            } else if (console ? line.startsWith("$ ") : language.equals("bash") && COMMAND.matcher(line).matches()) {
+                last = new Example(number, line.substring(console ? 2 : 0), "");
                 examples.add(last);
-            } else if (last != null && (!gap || text.startsWith("{") || !last.output().isEmpty())) {
-                last = new Example(last.line(), last.command(), last.output() + text + "\n");
+            } else if (console && last != null) {
+                last = new Example(last.line(), last.command(), last.output() + line + "\n");
                 examples.set(examples.size() - 1, last);
             }
-            gap = false;
         }
         return examples;
     }

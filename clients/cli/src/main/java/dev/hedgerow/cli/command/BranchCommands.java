@@ -23,8 +23,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code branch create|list|delete|merge}. */
-@Command(name = "branch", description = "Create, list, merge and delete branches")
+/** The commands {@code branch create|list|protect|unprotect|delete|merge}. */
+@Command(name = "branch", description = "Create, list, merge, protect and delete branches")
 public final class BranchCommands {
     /** Rows that a preview lists. */
     private static final int SHOWN_CHANGES = 20;
@@ -57,16 +57,37 @@ public final class BranchCommands {
     @Command(name = "list", description = "List the branches of a graph and their heads")
     int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         List<History.Branch> branches = calls(graphAddress).branches();
-        Table table = Table.of("BRANCH", "HEAD", "FROM", "AT", "CREATED");
+        Table table = Table.of("BRANCH", "HEAD", "FROM", "AT", "CREATED", "PROTECTED");
         for (History.Branch branch : branches) {
             table.row(
                     branch.name(),
                     branch.commit(),
                     branch.parent().orElse(""),
                     branch.forkedAt().orElse(""),
-                    TextFormat.moment(branch.createdAt()));
+                    TextFormat.moment(branch.createdAt()),
+ branch.isProtected() ? "yes" : "");
         }
         return session.answer(branches, b -> session.table(table, "There are no branches."));
+    }
+
+    @Command(
+            name = "protect",
+            description = "Let only merged reviews and administrators change a branch")
+    int protect(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "NAME") String name) {
+        return session.answer(
+                calls(graphAddress).protectBranch(name, true),
+                b -> session.print("Protected branch %s of %s".formatted(name, b.graph())));
+    }
+
+    @Command(name = "unprotect", description = "Let every writer change a branch again")
+    int unprotect(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "NAME") String name) {
+        return session.answer(
+                calls(graphAddress).protectBranch(name, false),
+                b -> session.print("Unprotected branch %s of %s".formatted(name, b.graph())));
     }
 
     @Command(name = "delete", description = "Delete a branch")
@@ -101,7 +122,7 @@ public final class BranchCommands {
             @Option(
                             names = "--take",
                             paramLabel = "ours|theirs",
-                            description = "Settle all other conflicts with this side")
+                            description = "Resolve all other conflicts with this side")
                     Optional<String> take,
             @Option(
                             names = "--resolve",
@@ -208,7 +229,7 @@ public final class BranchCommands {
             conflicts(preview.conflicts()).print(session.terminal(), "  ");
         }
         if (!preview.violations().isEmpty()) {
-            session.print("The merge would be refused:");
+            session.print("The merge would be rejected:");
             preview.violations().forEach(violation -> session.print("  " + violation));
         }
         long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();

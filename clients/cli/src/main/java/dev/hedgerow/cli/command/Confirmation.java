@@ -9,7 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 
-/** Asks for confirmation before something is deleted permanently. */
+/** Asks for confirmation before a change that cannot be undone. */
 final class Confirmation {
     private Confirmation() {}
 
@@ -31,6 +31,23 @@ final class Confirmation {
             return true;
         }
         session.terminal().err().println("Nothing was deleted.");
+        return false;
+    }
+
+    /** Shows a plan, and returns whether the user accepts it. Fails without a terminal. */
+    static boolean toApply(Session session, Runnable showPlan) throws IOException {
+        if (!session.json()) {
+            showPlan.run();
+        }
+        if (session.json() || !session.terminal().live()) {
+            throw UsageErrors.of("Nothing was changed: add --yes to apply the plan");
+        }
+        session.terminal().err().print("Apply this plan? It cannot be undone. [y/N] ");
+        String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        if (typed != null && typed.strip().matches("(?i)y(es)?")) {
+            return true;
+        }
+        session.terminal().err().println("Nothing was changed.");
         return false;
     }
 }

@@ -14,7 +14,7 @@ public final class DoctorCommands {
         this.session = session;
     }
 
-    @Command(name = "doctor", description = "Check the node and its graphs, and say what to do")
+    @Command(name = "doctor", description = "Check the server and its graphs, and say what to do")
     int doctor() {
         var findings = new NodeDiagnosis(session).findings();
         var _ =

@@ -136,7 +136,7 @@ public final class GraphCommands {
 
     @Command(
             name = "restore",
-            description = "Undo changes: give a branch the rows that it had earlier",
+            description = "Undo changes: reset a branch to an earlier state, as a new commit",
             footer = {
                 "",
                 "The restore is one new commit, so it can be undone in the same way. The schema stays.",
@@ -158,7 +158,7 @@ public final class GraphCommands {
             @Option(
                             names = "--if-head",
                             paramLabel = "COMMIT",
-                            description = "Refuse if the branch has another newest commit")
+                            description = "Reject if the branch has another newest commit")
                     Optional<String> ifHead,
             @Option(
                             names = {"-m", "--message"},

@@ -8,15 +8,13 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Node;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
-/** The commands {@code status}, {@code backup} and {@code version}. */
+/** The commands {@code status} and {@code version}. */
 @Command
 public final class NodeCommands {
     private static final int IN_FLIGHT = 20;
@@ -29,7 +27,7 @@ public final class NodeCommands {
 
     @Command(
             name = "status",
-            description = "Show the state of the node, its graphs and running operations")
+            description = "Show the state of the server, its graphs and running operations")
     int status() {
         HedgerowClient node = session.node();
         Node.Version version = node.node().version();
@@ -63,35 +61,14 @@ public final class NodeCommands {
                     session.print("");
                     session.table(
                             OperationCommands.table(inFlight.operations()),
-                            "Nothing is in flight.");
+                            "No operations are running.");
                     if (inFlight.next().isPresent()) {
                         session.print("and more; 'hedgerow operation list --in-flight' lists them");
                     }
                 });
     }
 
-    @Command(
-            name = "backup",
-            description = {
-                "Back up a running node into a folder on its machine",
-                "'hedgerow restore FOLDER --data DIR' creates a data folder from it,"
-                        + " 'hedgerow restore FOLDER --check' checks it."
-            })
-    int backup(
-            @Parameters(paramLabel = "FOLDER", description = "A new or empty folder") Path folder) {
-        String path = folder.toAbsolutePath().normalize().toString();
-        return session.answer(
-                session.node().node().backup(path),
-                b ->
-                        session.print(
-                                "Backed up %s up to %s in %s"
-                                        .formatted(
-                                                TextFormat.bytes(b.bytes()),
-                                                TextFormat.moment(b.at()),
-                                                b.folder())));
-    }
-
-    @Command(name = "version", description = "Show the version of this command and of the node")
+    @Command(name = "version", description = "Show the version of this command and of the server")
     int version() {
         Map<String, String> versions = new LinkedHashMap<>();
         versions.put("command", Versions.own());

@@ -94,7 +94,7 @@ final class NodeDiagnosis {
             node.node().ready();
             good("ready", "it takes requests");
         } catch (ClientException e) {
-            bad("ready", e.detail(), "see the node's log, in the folder logs of its data");
+            bad("ready", e.detail(), "see the node's log, in the directory logs of its data");
         }
     }
 
@@ -200,7 +200,7 @@ final class NodeDiagnosis {
         if (!volume.state().equals("attached")) {
             bad(check, volume.id() + " is " + volume.state(), "see the node's log");
         } else if (free < LITTLE_BYTES || free < volume.sizeBytes().orElse(0L) * LITTLE_ROOM) {
-            warn(check, room, "make room on the disk, or delete graphs");
+            warn(check, room, "free disk space, or delete graphs");
         } else {
             good(check, room);
         }

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.StepProgress;
 import dev.hedgerow.cli.terminal.Table;
@@ -94,7 +95,7 @@ public final class OperationCommands {
     /** The result of an operation that migrated many graphs. */
     private static Optional<Schema.Report> report(Operation operation) {
         return operation.kind().equals("apply-schema-to-graphs") && operation.output() != null
-                ? Optional.of(Session.JSON.convertValue(operation.output(), Schema.Report.class))
+                ? Optional.of(JsonOutput.MAPPER.convertValue(operation.output(), Schema.Report.class))
                 : Optional.empty();
     }
 

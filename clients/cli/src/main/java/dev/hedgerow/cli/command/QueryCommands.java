@@ -8,6 +8,7 @@ import dev.hedgerow.cli.query.ResultFormat;
 import dev.hedgerow.cli.query.RowPrinter;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -55,7 +56,7 @@ public final class QueryCommands {
             @Option(
                             names = {"-p", "--parameter"},
                             paramLabel = "NAME=VALUE",
-                            description = "A parameter; the value is JSON, or else a text")
+                            description = "A parameter; the value is JSON, or else a string")
                     @Nullable List<String> parameters,
             @Option(
                             names = "--format",
@@ -208,7 +209,7 @@ public final class QueryCommands {
             @Parameters(
                             arity = "0..*",
                             paramLabel = "PROPERTY=VALUE",
-                            description = "The value is JSON, or else a text")
+                            description = "The value is JSON, or else a string")
                     @Nullable List<String> where,
             @Option(
                             names = {"-n", "--limit"},
@@ -269,7 +270,7 @@ public final class QueryCommands {
 
     private static @Nullable Object value(String text) {
         try {
-            return Session.JSON.readValue(text, Object.class);
+            return JsonOutput.MAPPER.readValue(text, Object.class);
         } catch (JacksonException e) {
             return text;
         }

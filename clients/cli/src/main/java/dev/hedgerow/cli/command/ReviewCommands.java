@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code review open|list|show|return|merge|undo|close}. */
-@Command(name = "review", description = "Ask for the merge of a branch, and answer such requests")
+@Command(name = "review", description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands {
     private final Session session;
 
@@ -20,7 +20,7 @@ public final class ReviewCommands {
         this.session = session;
     }
 
-    @Command(name = "open", description = "Request the merge of a branch")
+    @Command(name = "open", description = "Open a review of a branch")
     int open(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM", description = "The branch to merge") String from,
@@ -43,11 +43,11 @@ public final class ReviewCommands {
                 opened,
                 r ->
                         session.print(
-                                "Asked for the merge of %s into %s of %s: %s"
+                                "Opened a review of %s into %s of %s: %s"
                                         .formatted(r.from(), r.into(), r.graph(), r.id())));
     }
 
-    @Command(name = "list", description = "List the requests to merge a branch, newest first")
+    @Command(name = "list", description = "List the reviews, newest first")
     int list(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Option(names = "--all", description = "Also those that are merged or closed")
@@ -67,10 +67,10 @@ public final class ReviewCommands {
                     TextFormat.moment(Optional.of(review.createdAt())),
                     review.message());
         }
-        return session.answer(reviews, _ -> session.table(table, "No branch waits for a merge."));
+        return session.answer(reviews, _ -> session.table(table, "There are no open reviews."));
     }
 
-    @Command(name = "show", description = "Show a request and the merge that it asks for")
+    @Command(name = "show", description = "Show a review with its changes, conflicts and failed checks")
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id) {
@@ -92,7 +92,7 @@ public final class ReviewCommands {
                 preview.conflicts().isEmpty()
                         ? "Merge it with: hedgerow review merge %s %s"
                                 .formatted(review.graph(), review.id())
-                        : "Merge it with: hedgerow branch merge %s %s%s, and settle the conflicts with --resolve or --take"
+                        : "Merge it with: hedgerow branch merge %s %s%s, and resolve the conflicts with --resolve or --take"
                                 .formatted(
                                         review.graph(),
                                         review.from(),
@@ -120,7 +120,7 @@ public final class ReviewCommands {
                 .ifPresent(actor -> session.print("%s by %s".formatted(review.state(), actor)));
     }
 
-    @Command(name = "return", description = "Give a request back to its author")
+    @Command(name = "return", description = "Return a review to its author")
     int giveBack(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
@@ -135,14 +135,14 @@ public final class ReviewCommands {
                 r -> session.print("Returned %s to %s".formatted(r.id(), r.author())));
     }
 
-    @Command(name = "merge", description = "Merge the branch of a request after its checks")
+    @Command(name = "merge", description = "Merge the branch of a review if its checks pass")
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT",
-                            description = "Message of the commit; default: that of the request")
+                            description = "Message of the commit; default: that of the review")
                     Optional<String> message,
             @Option(
                             names = "--reason",
@@ -158,7 +158,7 @@ public final class ReviewCommands {
                                         .formatted(id, r.branch(), r.graph(), r.commit())));
     }
 
-    @Command(name = "undo", description = "Request to undo the merge of a request")
+    @Command(name = "undo", description = "Open a review that undoes a merged one")
     int undo(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id) {
@@ -166,11 +166,11 @@ public final class ReviewCommands {
                 session.node().graph(graphAddress.graph()).undoReview(id),
                 r ->
                         session.print(
-                                "Asked for the merge of %s into %s of %s: %s"
+                                "Opened a review of %s into %s of %s: %s"
                                         .formatted(r.from(), r.into(), r.graph(), r.id())));
     }
 
-    @Command(name = "close", description = "Close a request without a merge")
+    @Command(name = "close", description = "Close a review without a merge")
     int close(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.imports.ConvertedFiles;
 import dev.hedgerow.cli.imports.TemporaryFolder;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -94,7 +95,7 @@ public final class RowCommands {
                             description = {
                                 "merge: keep the properties that a row does not name (default)",
                                 "replace: write whole rows",
-                                "insert: refuse rows that exist",
+                                "insert: reject rows that exist",
                                 "sync: merge, and delete the rows that the files lack"
                             })
                     String mode,
@@ -103,12 +104,12 @@ public final class RowCommands {
             @Option(
                             names = "--null",
                             paramLabel = "WORD",
-                            description = "Read this word as null in CSV files, such as NA")
+                            description = "Treat this token as null in CSV files, such as NA")
                     List<String> nulls,
             @Option(
                             names = "--errors",
                             paramLabel = "FILE",
-                            description = "Write all problems of a refused load to a file")
+                            description = "Write all problems of a rejected load to a file")
                     Optional<Path> errors,
             @Option(
                             names = {"-m", "--message"},
@@ -329,7 +330,7 @@ public final class RowCommands {
     private static Object row(String text, String name, int line) {
         String problem = "";
         try {
-            if (Session.JSON.readValue(text, Object.class) instanceof Map<?, ?> row) {
+            if (JsonOutput.MAPPER.readValue(text, Object.class) instanceof Map<?, ?> row) {
                 return row;
             }
         } catch (JacksonException e) {
@@ -414,7 +415,7 @@ public final class RowCommands {
                         new OutputStreamWriter(session.terminal().out(), StandardCharsets.UTF_8));
     }
 
-    @Command(name = "node", description = "Show a node by its key")
+    @Command(name = "node", description = "Show a node of a graph by its key")
     int node(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "TYPE") String type,

@@ -8,6 +8,7 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "schema", description = "Show, plan and change the schema of a graph")
 public final class SchemaCommands {
     private static final String PATTERN =
-            "A name with * stands for every graph that matches, such as 'cust/*'";
+            "A name with * selects every graph that matches, such as 'cust/*'";
     private static final int NAMES_SHOWN = 10;
 
     private final Session session;
@@ -44,20 +45,20 @@ public final class SchemaCommands {
 
     @Command(
             name = "plan",
-            description = "Show what applying a schema would change, or why it is refused")
+            description = "Show what applying a schema would change, or why it is rejected")
     int plan(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", description = PATTERN)
                     GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
                     Optional<Path> file,
-            @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
+            @Option(names = "--schema", paramLabel = "FILE.pg", description = "Alternative to the argument")
                     Optional<Path> option)
             throws IOException {
         Path schema = InputFiles.schema(file, option);
         if (isPattern(graphAddress)) {
             return planGraphs(graphAddress, schema);
         }
-        Schema.SchemaRequest requested = wanted(graphAddress, schema);
+        Schema.SchemaRequest requested = wanted(graphAddress, schema, Optional.empty());
         Schema.Plan plan = session.node().graph(graphAddress.graph()).planSchema(requested);
         int shown = session.answer(plan, this::print);
         return plan.refusals().isEmpty() ? shown : Failure.SCHEMA_INVALID.kind().exitCode();
@@ -71,14 +72,16 @@ public final class SchemaCommands {
                     GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
                     Optional<Path> file,
-            @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
+            @Option(names = "--schema", paramLabel = "FILE.pg", description = "Alternative to the argument")
                     Optional<Path> option,
+            @Option(names = "--yes", description = "Do not show the plan and ask first")
+                    boolean yes,
             @Option(names = "--no-wait", description = "Only start it") boolean noWait)
             throws IOException {
         Path schema = InputFiles.schema(file, option);
         return isPattern(graphAddress)
-                ? applyToGraphs(graphAddress, schema, noWait)
-                : apply(graphAddress, schema, noWait);
+                ? applyToGraphs(graphAddress, schema, yes, noWait)
+                : apply(graphAddress, schema, yes, noWait);
     }
 
     /** Whether the command is for all graphs that match. They change on main. */
@@ -88,7 +91,7 @@ public final class SchemaCommands {
         }
         if (!graphAddress.branch().equals(GraphAddress.MAIN)) {
             throw UsageErrors.of(
-                    "A pattern of graphs stands for their main branches: leave out '@'");
+                    "A pattern of graphs selects their main branches: leave out '@'");
         }
         return true;
     }
@@ -103,6 +106,16 @@ public final class SchemaCommands {
     }
 
     private int planGraphs(GraphAddress graphAddress, Path file) throws IOException {
+        List<Schema.GraphPlan> plans = plans(graphAddress, file);
+        int shown =
+                session.answer(
+                        new Schema.GraphPlans(plans, Optional.empty()),
+                        all -> all.plans().forEach(this::print));
+        boolean refused = plans.stream().anyMatch(plan -> !plan.refusals().isEmpty());
+        return refused ? Failure.SCHEMA_INVALID.kind().exitCode() : shown;
+    }
+
+    private List<Schema.GraphPlan> plans(GraphAddress graphAddress, Path file) throws IOException {
         List<Schema.GraphPlan> plans;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             plans =
@@ -122,18 +135,13 @@ public final class SchemaCommands {
                     Failure.GRAPH_NOT_FOUND,
                     "No graph matches '%s'".formatted(graphAddress.graph()));
         }
-        int shown =
-                session.answer(
-                        new Schema.GraphPlans(plans, Optional.empty()),
-                        all -> all.plans().forEach(this::print));
-        boolean refused = plans.stream().anyMatch(plan -> !plan.refusals().isEmpty());
-        return refused ? Failure.SCHEMA_INVALID.kind().exitCode() : shown;
+        return plans;
     }
 
     private void print(Schema.GraphPlan plan) {
         String graphs = TextFormat.plural(plan.graphs().size(), "graph");
         if (!plan.refusals().isEmpty()) {
-            session.print("%s cannot be brought to this schema:".formatted(graphs));
+            session.print("%s cannot be migrated to this schema:".formatted(graphs));
             plan.refusals().forEach(refusal -> session.print("  " + refusal));
         } else if (plan.steps().isEmpty()) {
             session.print("%s: nothing to do".formatted(graphs));
@@ -151,8 +159,15 @@ public final class SchemaCommands {
                 : first;
     }
 
-    private int applyToGraphs(GraphAddress graphAddress, Path file, boolean noWait)
+    private int applyToGraphs(GraphAddress graphAddress, Path file, boolean yes, boolean noWait)
             throws IOException {
+        if (!yes) {
+            List<Schema.GraphPlan> plans = plans(graphAddress, file);
+            if (plans.stream().anyMatch(plan -> changes(plan.steps(), plan.refusals()))
+                    && !Confirmation.toApply(session, () -> plans.forEach(this::print))) {
+                return 1;
+            }
+        }
         Operation begun = session.node().graphs().applySchema(ofGraphs(graphAddress, file));
         if (noWait) {
             return session.answer(
@@ -187,32 +202,46 @@ public final class SchemaCommands {
         return report.failed() == 0;
     }
 
-    private int apply(GraphAddress graphAddress, Path file, boolean noWait) throws IOException {
-        Schema.Plan plan =
-                session.node().graph(graphAddress.graph()).applySchema(wanted(graphAddress, file));
+    private int apply(GraphAddress graphAddress, Path file, boolean yes, boolean noWait) throws IOException {
+        GraphClient graph = session.node().graph(graphAddress.graph());
+        Optional<Integer> confirmed = Optional.empty();
+        if (!yes) {
+            Schema.Plan shown = graph.planSchema(wanted(graphAddress, file, Optional.empty()));
+            if (changes(shown.steps(), shown.refusals())
+                    && !Confirmation.toApply(session, () -> print(shown))) {
+                return 1;
+            }
+            // a concurrent migration would make it another plan than the one that was shown
+            confirmed = Optional.of(Math.toIntExact(shown.version()));
+        }
+        Schema.Plan plan = graph.applySchema(wanted(graphAddress, file, confirmed));
         Optional<Operation> operation = plan.operation();
         if (operation.isEmpty() || noWait) {
             return session.answer(plan, this::print);
         }
-        if (!session.json()) {
+        if (yes && !session.json()) {
             print(plan);
         }
         return OperationCommands.watch(session, operation.get().id());
     }
 
-    private static Schema.SchemaRequest wanted(GraphAddress graphAddress, Path file)
+    private static boolean changes(List<String> steps, List<Violation> refusals) {
+        return !steps.isEmpty() && refusals.isEmpty();
+    }
+
+    private static Schema.SchemaRequest wanted(GraphAddress graphAddress, Path file, Optional<Integer> ifVersion)
             throws IOException {
         return new Schema.SchemaRequest(
                 InputFiles.text(file),
                 graphAddress.branch(),
                 file.getFileName().toString(),
-                Optional.empty());
+                ifVersion);
     }
 
     private void print(Schema.Plan plan) {
         String where = "%s@%s".formatted(plan.graph(), plan.branch());
         if (!plan.refusals().isEmpty()) {
-            session.print("%s cannot be brought to this schema:".formatted(where));
+            session.print("%s cannot be migrated to this schema:".formatted(where));
             for (Violation refusal : plan.refusals()) {
                 session.print("  " + refusal);
             }

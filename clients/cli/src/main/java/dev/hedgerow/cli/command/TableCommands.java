@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -234,7 +235,7 @@ public final class TableCommands {
 
     private static JsonNode json(String text) {
         try {
-            return Session.JSON.readTree(text);
+            return JsonOutput.MAPPER.readTree(text);
         } catch (JacksonException e) {
             throw UsageErrors.of("'%s' is not JSON: %s".formatted(text, e.getOriginalMessage()));
         }

@@ -20,7 +20,7 @@ public final class UseCommands {
 
     @Command(
             name = "use",
-            description = "Set or show the current graph of the node, which '.' stands for")
+            description = "Set or show the current graph, which '.' refers to")
     int use(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", arity = "0..1")
                     Optional<GraphAddress> requested,

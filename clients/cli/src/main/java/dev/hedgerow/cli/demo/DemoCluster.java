@@ -118,7 +118,7 @@ final class DemoCluster implements DemoNodes {
 
     @Override
     public void printSummary() {
-        demoOutput.line("The nodes keep running; their data is in %s.".formatted(folder));
+        demoOutput.line("The servers keep running; their data is in %s.".formatted(folder));
         demoOutput.line("Try:   hedgerow cluster status");
         demoOutput.line(
                 "Stop:  kill %s"
@@ -126,6 +126,7 @@ final class DemoCluster implements DemoNodes {
                                 nodes.stream()
                                         .map(node -> Long.toString(node.pid()))
                                         .collect(Collectors.joining(" "))));
+        nodes.getFirst().consoleLink().ifPresent(demoOutput::console);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.cli.session.Options;
 import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -8,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,22 +21,24 @@ public final class DemoCommand {
 
     private final Terminal terminal;
     private final Environment environment;
-    private final Supplier<Optional<Path>> data;
+    private final Options options;
 
-    public DemoCommand(Terminal terminal, Environment environment, Supplier<Optional<Path>> data) {
+    public DemoCommand(Terminal terminal, Environment environment, Options options) {
         this.terminal = terminal;
         this.environment = environment;
-        this.data = data;
+        this.options = options;
     }
 
-    @Command(name = "demo", description = "Start a node and show seven steps with real data")
+    @Command(name = "demo", description = {
+ "Start a server, tour it with real data, and link to its console",
+ "The server keeps running if the output is a terminal. Otherwise it is stopped, and its data is deleted unless --data names the directory."})
     int demo(
-            @Option(names = "--exit", description = "Stop the node at the end") boolean exit,
+            @Option(names = "--exit", description = "Stop the server at the end, also in a terminal") boolean exit,
             @Option(
                             names = "--port",
                             paramLabel = "PORT",
                             defaultValue = "0",
-                            description = "The node's port; default: any free port")
+                            description = "The server's port; default: any free port")
                     int port,
             @Option(
                             names = "--nodes",
@@ -59,11 +62,13 @@ public final class DemoCommand {
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
         Path launcher = home.resolve("bin/hedgerow");
+        // the log is written next to the data directory
+ Path data = options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
         DemoNodes nodes =
                 count == 1
-                        ? new SingleNode(demoOutput, launcher, folder, port, environment)
-                        : new DemoCluster(demoOutput, launcher, folder, environment);
-        boolean announced = false;
+                        ? new SingleNode(demoOutput, launcher, data, port, environment)
+                        : new DemoCluster(demoOutput, launcher, data, environment);
+        boolean keepRunning = false;
         try {
             var script =
                     new DemoScript(
@@ -73,16 +78,21 @@ public final class DemoCommand {
             } else {
                 script.run();
             }
-            announced = true;
+            keepRunning = !exit && terminal.live();
         } finally {
-            if (exit || !announced) {
+            if (!keepRunning) {
                 nodes.stop();
             }
         }
-        if (!exit) {
-            terminal.out().println();
+        terminal.out().println();
+        if (keepRunning) {
             nodes.printSummary();
+            return 0;
         }
+        if (options.data.isEmpty()) {
+            DurableFiles.delete(folder);
+        }
+        demoOutput.line("The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
         return 0;
     }
 
@@ -97,7 +107,7 @@ public final class DemoCommand {
     }
 
     private Path folder() throws IOException {
-        Optional<Path> named = data.get();
+        Optional<Path> named = options.data;
         if (named.isEmpty()) {
             return Files.createTempDirectory("hedgerow-demo-");
         }
@@ -106,7 +116,7 @@ public final class DemoCommand {
             if (content.findAny().isPresent()) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "%s is not empty: the demo needs a new or empty folder".formatted(folder));
+                        "%s is not empty: the demo needs a new or empty directory".formatted(folder));
             }
         }
         return folder;

@@ -8,9 +8,9 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.kernel.Clock;
 import java.time.Duration;
 
-/** Prints the steps of the demo with their durations. */
+/** Prints the steps of the demo. */
 final class DemoOutput {
-    static final String INDENT = "   ";
+    private static final String INDENT = "   ";
 
     private final Terminal terminal;
     private final Clock clock;
@@ -23,18 +23,12 @@ final class DemoOutput {
         this.begunNanos = clock.nanos();
     }
 
-    Terminal terminal() {
-        return terminal;
-    }
-
-    /** Prints the heading of a step, its output and its duration. */
+    /** Prints the heading of a step, and runs it. */
     void step(String heading, Runnable play) {
         steps++;
         terminal.out().println();
         terminal.out().println(terminal.bold("%d  %s".formatted(steps, heading)));
-        long begun = clock.nanos();
         play.run();
-        line(terminal.faint("step %d took %s".formatted(steps, since(begun))));
     }
 
     void line(String text) {
@@ -59,6 +53,12 @@ final class DemoOutput {
 
     long now() {
         return clock.nanos();
+    }
+
+    /** Prints the sign-in link of the console, which is the last line of the demo. */
+    void console(String link) {
+        terminal.out().println();
+        line(terminal.bold("Open the console: " + link));
     }
 
     void end() {

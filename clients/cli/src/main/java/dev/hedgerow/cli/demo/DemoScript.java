@@ -2,13 +2,10 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
-import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Placement;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.terminal.CellFormat;
-import dev.hedgerow.cli.terminal.StepProgress;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
@@ -17,8 +14,6 @@ import dev.hedgerow.client.Load;
 import dev.hedgerow.client.Query;
 import dev.hedgerow.client.Row;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,13 +49,11 @@ final class DemoScript {
     void run() {
         demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
         demoOutput.step("Load airports and routes as one commit", this::load);
-        demoOutput.step(
-                "Read it into memory for Cypher, as a durable operation", this::warm);
-        demoOutput.step("Ask Cypher", this::ask);
+        demoOutput.step("Query it with Cypher", this::ask);
         nodes.playHalfway(GRAPH);
         demoOutput.step(
-                "Change it on a branch, preview, merge, and see it in Cypher", this::branch);
-        demoOutput.step("Release a commit while a reader asks, and the next one", this::release);
+                "Change it on a branch, preview the merge, and merge", this::branch);
+        demoOutput.step("Pin a release for readers, then promote the next one under load", this::release);
         nodes.playLast(GRAPH);
         demoOutput.end();
     }
@@ -78,7 +71,7 @@ final class DemoScript {
 
     private void create() {
         Graph graph = node.graphs().create(GRAPH, text("flights.pg"));
-        demoOutput.line("%s (%s), branch %s".formatted(graph.name(), graph.id(), graph.branch()));
+        demoOutput.line("%s, branch %s".formatted(graph.name(), graph.branch()));
         Table table = Table.of("TYPE", "KEY OR ENDS", "PROPERTIES");
         var schema = graph().schema(Optional.empty());
         schema.nodes()
@@ -123,29 +116,6 @@ final class DemoScript {
         demoOutput.line(
                 "%s in 1 commit: %s"
                         .formatted(CellFormat.counts(writeResult.counts()), writeResult.commit()));
-    }
-
-    private void warm() {
-        Operation done = watched(graph().warm());
-        Placement placement = node.fleet().placement(GRAPH);
-        demoOutput.line("%s, %s".formatted(done.id(), done.state()));
-        demoOutput.line("placed on volume %s, %s".formatted(placement.volume(), placement.state()));
-    }
-
-    private Operation watched(Operation started) {
-        StepProgress lines = new StepProgress(demoOutput.terminal(), DemoOutput.INDENT);
-        Operation ended = node.operations().watch(started.id(), lines);
-        if (!ended.succeeded()) {
-            throw HedgerowException.of(
-                    Failure.INTERNAL,
-                    "The operation ended as %s: %s"
-                            .formatted(
-                                    ended.state(),
-                                    ended.failure()
-                                            .map(Operation.OperationError::detail)
-                                            .orElse("")));
-        }
-        return ended;
     }
 
     private void ask() {
@@ -249,12 +219,12 @@ final class DemoScript {
             reader.stop();
             graph().follow(MAIN);
         }
-        Table table = Table.of(">QUERIES", ">FAILURES", ">COMMITS SEEN", ">DIFFERENT ANSWERS");
-        demoOutput.table(
-                table.row(
-                        TextFormat.count(reader.queries()),
-                        TextFormat.count(reader.failures()),
-                        TextFormat.count(reader.commits()),
-                        TextFormat.count(reader.answers())));
+        demoOutput.line(
+                "meanwhile %s queries saw %s and %s; %s failed"
+                        .formatted(
+                                TextFormat.count(reader.queries()),
+                                TextFormat.plural(reader.commits(), "commit"),
+                                TextFormat.plural(reader.answers(), "result"),
+                                TextFormat.count(reader.failures())));
     }
 }

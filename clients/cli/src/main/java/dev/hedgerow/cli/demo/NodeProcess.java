@@ -59,7 +59,7 @@ final class NodeProcess {
             if (!await(founding) || founding.exitValue() != 0) {
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "The cluster could not be made; the output is in %s".formatted(log));
+                        "The cluster could not be created; the output is in %s".formatted(log));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -28,8 +28,7 @@ final class SingleNode implements DemoNodes {
         long begun = demoOutput.now();
         HedgerowClient client = process.start();
         demoOutput.line(
-                "A node started in %s: %s, process %d"
-                        .formatted(demoOutput.since(begun), process.url(), process.pid()));
+                "A server started in %s at %s".formatted(demoOutput.since(begun), process.url()));
         return client;
     }
 
@@ -40,19 +39,18 @@ final class SingleNode implements DemoNodes {
 
     @Override
     public void playLast(String graph) {
-        demoOutput.step("Kill the node with -9 and start it again", () -> kill(graph));
+        demoOutput.step("Kill the server with -9 and start it again", () -> kill(graph));
     }
 
     private void kill(String name) {
         Graph before = process.client().graph(name).show();
-        long pid = process.pid();
         process.kill();
         long begun = demoOutput.now();
         HedgerowClient node = process.start();
         demoOutput.line(
-                "killed process %d; up again in %s".formatted(pid, demoOutput.since(begun)));
+                "up again in %s".formatted(demoOutput.since(begun)));
         Graph after = node.graph(name).show();
-        Table table = Table.of("", "HEAD", "HOLDS");
+        Table table = Table.of("", "HEAD", "CONTENT");
         table.row("before", before.commit(), CellFormat.totals(before.counts()));
         table.row("after", after.commit(), CellFormat.totals(after.counts()));
         demoOutput.table(table);
@@ -75,11 +73,10 @@ final class SingleNode implements DemoNodes {
 
     @Override
     public void printSummary() {
-        demoOutput.line("The node keeps running at %s (console, REST).".formatted(process.url()));
-        process.consoleLink().ifPresent(link -> demoOutput.line("Open:  %s".formatted(link)));
-        demoOutput.line("Its data is in %s; process %d.".formatted(folder, process.pid()));
+        demoOutput.line("The server keeps running; its data is in %s.".formatted(folder));
         demoOutput.line(
                 "Try:   hedgerow query flights \"MATCH (a:Airport) RETURN a.name LIMIT 5\"");
         demoOutput.line("Stop:  kill %d".formatted(process.pid()));
+        process.consoleLink().ifPresent(demoOutput::console);
     }
 }

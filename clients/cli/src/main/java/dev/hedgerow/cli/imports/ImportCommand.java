@@ -67,7 +67,7 @@ public final class ImportCommand {
                             names = "--null",
                             paramLabel = "WORD",
                             description =
-                                    "Read this word as null in texts too; other columns read NA, N/A, - and the like so")
+                                    "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
                     @Nullable List<String> nulls)
             throws IOException {
         List<String> words = nulls == null ? List.of() : nulls;

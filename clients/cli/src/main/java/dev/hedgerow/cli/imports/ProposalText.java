@@ -157,7 +157,7 @@ final class ProposalText {
     private static String unclear(String column, String type, String examples) {
         String choice =
                 type.equals("String")
-                        ? "it stays text (in the schema, I64 makes it thousands, and Decimal(18,4) decimals)"
+                        ? "it stays a string (in the schema, I64 makes it thousands, and Decimal(18,4) decimals)"
                         : "the type %s decides".formatted(type);
         return "%s has values such as %s, whose separator can mean thousands or decimals; %s"
                 .formatted(column, examples, choice);

@@ -44,7 +44,7 @@ public final class Failures {
         }
         FailureReport failureReport = report(exception);
         if (options.json()) {
-            terminal.err().println(Session.JSON.writeValueAsString(failureReport.json()));
+            terminal.err().println(JsonOutput.MAPPER.writeValueAsString(failureReport.json()));
         } else {
             print(failureReport);
         }
@@ -129,7 +129,7 @@ public final class Failures {
                         ? command.getCommandSpec().options().stream()
                                 .flatMap(each -> Stream.of(each.names()))
                                 .toList()
-                        : HelpOverview.names(command);
+                        : command.getSubcommands().keySet().stream().sorted().toList();
         if (!option && known.isEmpty()) {
             return "'%s' is one argument too many".formatted(word);
         }

@@ -14,12 +14,12 @@ public final class InputFiles {
     /** The text of a file. */
     public static String text(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw UsageErrors.of("%s is a folder, not a file".formatted(file));
+            throw UsageErrors.of("%s is a directory, not a file".formatted(file));
         }
         try {
             return Files.readString(file);
         } catch (CharacterCodingException e) {
-            throw UsageErrors.of("%s is not text in UTF-8: save it as that".formatted(file));
+            throw UsageErrors.of("%s is not valid UTF-8: convert it".formatted(file));
         }
     }
 

@@ -11,11 +11,11 @@ import picocli.CommandLine.ScopeType;
 /** The root command with the options that all commands accept. */
 @Command(
         name = "hedgerow",
-        header = "Typed, versioned property graphs with Cypher, on one node or a fleet.",
+        header = "A graph database with branches, like Git, for many graphs.",
         synopsisHeading = "%n",
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",
-        optionListHeading = "%nOptions of every command:%n",
+        optionListHeading = "%nGlobal options:%n",
         sortOptions = false,
         versionProvider = Versions.class,
         mixinStandardHelpOptions = true)
@@ -25,22 +25,22 @@ public final class Options {
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
             description =
-                    "The URL of the node, or of several nodes of a cluster, with commas; else HEDGEROW_URL,"
-                            + " else the node on this machine")
+                    "The server's URL, or a comma-separated list for a cluster; default:"
+                            + " HEDGEROW_URL, or the server on this machine")
     Optional<String> url = Optional.empty();
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
             scope = ScopeType.INHERIT,
-            description = "Else HEDGEROW_TOKEN, else read from the node's data folder")
+            description = "Default: HEDGEROW_TOKEN, or the token in the server's data directory")
     Optional<String> token = Optional.empty();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
-            description = "The data folder of the node")
+            description = "The data directory of the server")
     public Optional<Path> data = Optional.empty();
 
     @Option(

@@ -1,7 +1,5 @@
 package dev.hedgerow.cli.session;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
-
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
@@ -11,17 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** One run of the command: its options, the node it talks to, and where it prints. */
 public final class Session {
-    public static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .changeDefaultPropertyInclusion(i -> i.withValueInclusion(NON_ABSENT))
-                    .build();
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Options options;
     private final Terminal terminal;
@@ -53,7 +44,7 @@ public final class Session {
     public HedgerowClient node() {
         HedgerowClient found = node;
         if (found == null) {
-            found = HedgerowClient.connect(address(), world, PATIENCE);
+            found = HedgerowClient.connect(address(), world, RETRY_TIMEOUT);
             node = found;
         }
         return found;
@@ -80,7 +71,7 @@ public final class Session {
     /** Prints the response as JSON or as text. */
     public <T> int answer(T value, Consumer<T> print) {
         if (json()) {
-            terminal.out().println(JSON.writeValueAsString(value));
+            terminal.out().println(JsonOutput.MAPPER.writeValueAsString(value));
         } else {
             print.accept(value);
         }

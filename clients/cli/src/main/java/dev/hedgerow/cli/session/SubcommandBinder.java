@@ -2,12 +2,15 @@ package dev.hedgerow.cli.session;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Creates subcommands from annotated methods. Picocli would call the methods on the object of the
@@ -24,30 +27,34 @@ public final class SubcommandBinder {
         this.currentGraph = currentGraph;
     }
 
-    /** Adds each annotated method of the holder as a subcommand. */
-    public void add(CommandLine line, Object holder) {
-        new CommandLine(holder)
-                .getSubcommands()
-                .forEach((name, verb) -> line.addSubcommand(name, bound(holder, verb)));
-    }
-
-    /** Adds the holder's noun as a command, with each annotated method as a subcommand. */
-    public void addNoun(CommandLine line, Object holder) {
-        CommandSpec own = new CommandLine(holder).getCommandSpec();
-        CommandSpec noun = CommandSpec.create();
-        noun.usageMessage().description(own.usageMessage().description());
-        CommandLine below = new CommandLine(noun);
-        add(below, holder);
-        line.addSubcommand(own.name(), below);
-    }
-
-    /** Adds {@code --help} to every subcommand. */
-    public static void explain(CommandLine line) {
-        for (CommandLine verb : line.getSubcommands().values()) {
-            verb.getCommandSpec().mixinStandardHelpOptions(true);
-            verb.getCommandSpec().versionProvider(new Versions());
-            explain(verb);
+    /**
+     * Adds a top-level command. If the holder's class has this name, its annotated methods are the
+     * subcommands; otherwise its method of this name is the command.
+     */
+    public void add(CommandLine root, String name, Object holder) {
+        Command noun = holder.getClass().getAnnotation(Command.class);
+        List<Method> methods = CommandLine.getCommandMethods(holder.getClass(), null);
+        if (noun.name().equals(name)) {
+            CommandSpec spec = withHelp(CommandSpec.create());
+            spec.usageMessage().description(noun.description());
+            methods.forEach(method -> spec.addSubcommand(nameOf(method), bound(holder, method)));
+            root.addSubcommand(name, spec);
+        } else {
+            Method method =
+                    methods.stream()
+                            .filter(each -> nameOf(each).equals(name))
+                            .findFirst()
+                            .orElseThrow();
+            root.addSubcommand(name, bound(holder, method));
         }
+    }
+
+    private static String nameOf(Method method) {
+        return method.getAnnotation(Command.class).name();
+    }
+
+    private static CommandSpec withHelp(CommandSpec spec) {
+        return spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).build());
     }
 
     private @Nullable Object value(ArgSpec argument) {
@@ -60,9 +67,8 @@ public final class SubcommandBinder {
         };
     }
 
-    private CommandSpec bound(Object holder, CommandLine verb) {
-        CommandSpec own = verb.getCommandSpec();
-        Method method = (Method) own.userObject();
+    private CommandSpec bound(Object holder, Method method) {
+        CommandSpec own = CommandSpec.forAnnotatedObject(method);
         Callable<Object> call =
                 () -> {
                     try {
@@ -80,6 +86,6 @@ public final class SubcommandBinder {
         own.args().forEach(spec::add);
         spec.usageMessage().description(own.usageMessage().description());
         spec.usageMessage().footer(own.usageMessage().footer());
-        return spec;
+        return withHelp(spec);
     }
 }

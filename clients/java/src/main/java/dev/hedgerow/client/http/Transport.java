@@ -92,6 +92,15 @@ public final class Transport {
         return call(withKey(posting(request(path), body), key), json(type));
     }
 
+    /** Sends a write that replaces an object, with a generated idempotency key. */
+    public <T> T put(String path, Object body, Class<T> type) {
+        HttpRequest.Builder request =
+                request(path)
+                        .PUT(BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body)))
+                        .header("Content-Type", "application/json");
+        return call(withKey(request, null), json(type));
+    }
+
     public <T> T delete(String path, @Nullable String key, Class<T> type) {
         return call(withKey(request(path).DELETE(), key), json(type));
     }
@@ -270,7 +279,7 @@ public final class Transport {
         if (refused.isPresent()) {
             return ClientException.local(
                     Failure.UNAVAILABLE,
-                    "The certificate of %s is not trusted (%s): name the file of its authority with HEDGEROW_CA; a cluster has it in cluster/authority.pem of each data folder"
+                    "The certificate of %s is not trusted (%s): name its CA certificate with HEDGEROW_CA; a cluster has it in cluster/authority.pem of each data directory"
                             .formatted(url, refused.get().getMessage()),
                     cause);
         }

@@ -239,7 +239,7 @@ public final class PlacementAllocator {
         counts.forEach((reason, count) -> context.put(RegistryRowCodec.name(reason), count));
         return HedgerowException.of(
                 Failure.NO_CAPACITY,
-                "none of %d volumes of tier '%s' has room for graph %s (%s)"
+                "none of %d volumes of tier '%s' has capacity for graph %s (%s)"
                         .formatted(
                                 explanation.considered(),
                                 tier.name(),

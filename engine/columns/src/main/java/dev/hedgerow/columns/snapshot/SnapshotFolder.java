@@ -81,7 +81,7 @@ public final class SnapshotFolder {
             return ChunkFile.create(files.resolve(Long.toString(next)), cache);
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The folder %s for graphs could not be used".formatted(files));
+                    e, "The directory %s for graphs could not be used".formatted(files));
         }
     }
 

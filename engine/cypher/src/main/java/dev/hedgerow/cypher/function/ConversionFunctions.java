@@ -23,24 +23,23 @@ final class ConversionFunctions {
     private ConversionFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
-        conversion(registry, "toInteger", ConversionFunctions::integer);
-        conversion(registry, "toFloat", ConversionFunctions::real);
-        conversion(registry, "toBoolean", ConversionFunctions::truth);
-        conversion(registry, "toString", ConversionFunctions::text);
+        conversion(registry, "toInteger", "INTEGER", ConversionFunctions::integer);
+        conversion(registry, "toFloat", "FLOAT", ConversionFunctions::real);
+        conversion(registry, "toBoolean", "BOOLEAN", ConversionFunctions::truth);
+        conversion(registry, "toString", "STRING", ConversionFunctions::text);
     }
 
     /** A conversion, the form that gives null for unsuitable types, and the one for lists. */
     private static void conversion(
             FunctionLibrary.Registry registry,
             String name,
+            String type,
             Function<Object, @Nullable Object> conversion) {
-        String lower = name.toLowerCase(Locale.ROOT);
-        registry.add(lower, 1, 1, (_, a) -> apply(conversion, a[0]));
-        registry.add(lower + "ornull", 1, 1, (_, a) -> orNull(conversion, a[0]));
+        registry.add(name + "(value: ANY): " + type, "Converts to " + type + "; null if parsing fails, an error for an unsupported type.", (_, a) -> apply(conversion, a[0]));
+        registry.add(name + "OrNull(value: ANY): " + type, "Like `" + name + "`, but null for an unsupported type.", (_, a) -> orNull(conversion, a[0]));
         registry.add(
-                lower + "list",
-                1,
-                1,
+                name + "List(list: LIST): LIST",
+                "Applies `" + name + "OrNull` to each element.",
                 (context, a) -> {
                     List<?> list = list(name + "List", a[0]);
                     var converted = new ListValue();

@@ -5,12 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Cypher function that computes one value from its arguments.
  *
- * @param name in lower case, with its namespace
- * @param min fewest arguments
- * @param max most arguments
  * @param strict whether the result is null when an argument is null; the body then gets no nulls
  */
-public record ScalarFunction(String name, int min, int max, boolean strict, Body body) {
+public record ScalarFunction(boolean strict, Body body) {
     /** Computes the result. */
     @FunctionalInterface
     public interface Body {

@@ -19,46 +19,46 @@ import org.jspecify.annotations.Nullable;
 
 /** Functions of dates, times and durations. */
 final class TemporalFunctions {
-    private static final Map<String, TemporalType> TYPES =
-            Map.of(
-                    "date", TemporalType.DATE,
-                    "localtime", TemporalType.LOCAL_TIME,
-                    "time", TemporalType.TIME,
-                    "localdatetime", TemporalType.LOCAL_DATE_TIME,
-                    "datetime", TemporalType.DATE_TIME);
-
     private TemporalFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
-        TYPES.forEach((name, type) -> {
-            registry.add(name, 0, 1, (context, a) -> create(name, type, context, a));
-            for (String clock : new String[] {"transaction", "statement", "realtime"}) {
-                registry.add(name + "." + clock, 0, 1, (context, a) -> now(type, context, a));
-            }
-            registry.add(name + ".truncate", 1, 3, (context, a) -> truncate(type, context, a));
-        });
-        registry.add("timestamp", 0, 0, (context, _) -> context.now().toEpochMilli());
-        registry.add(
-                "datetime.fromepoch",
-                2,
-                2,
-                (_, a) ->
+        constructors(registry, "date", "DATE", TemporalType.DATE);
+        constructors(registry, "localtime", "LOCAL TIME", TemporalType.LOCAL_TIME);
+        constructors(registry, "time", "ZONED TIME", TemporalType.TIME);
+        constructors(registry, "localdatetime", "LOCAL DATETIME", TemporalType.LOCAL_DATE_TIME);
+        constructors(registry, "datetime", "ZONED DATETIME", TemporalType.DATE_TIME);
+        registry.add("timestamp(): INTEGER", "The time of the query, in milliseconds since 1970.", (context, _) -> context.now().toEpochMilli());
+        registry.add("datetime.fromEpoch(seconds: INTEGER, nanoseconds: INTEGER): ZONED DATETIME", "The instant of a Unix time, in UTC.", (_, a) ->
                         Instant.ofEpochSecond(
                                         integer("datetime.fromepoch", a[0]),
                                         integer("datetime.fromepoch", a[1]))
                                 .atZone(ZoneOffset.UTC));
-        registry.add(
-                "datetime.fromepochmillis",
-                1,
-                1,
-                (_, a) ->
+        registry.add("datetime.fromEpochMillis(milliseconds: INTEGER): ZONED DATETIME", "The instant of a Unix time, in UTC.", (_, a) ->
                         Instant.ofEpochMilli(integer("datetime.fromepochmillis", a[0]))
                                 .atZone(ZoneOffset.UTC));
-        registry.add("duration", 1, 1, (_, a) -> duration(a[0]));
-        between(registry, "duration.between", Durations.Unit.ALL);
-        between(registry, "duration.inmonths", Durations.Unit.MONTHS);
-        between(registry, "duration.indays", Durations.Unit.DAYS);
-        between(registry, "duration.inseconds", Durations.Unit.SECONDS);
+        registry.add("duration(value: STRING | MAP): DURATION", "A duration from ISO 8601 or from components.", (_, a) -> duration(a[0]));
+        between(registry, "duration.between", "months, days and seconds", Durations.Unit.ALL);
+        between(registry, "duration.inMonths", "whole months", Durations.Unit.MONTHS);
+        between(registry, "duration.inDays", "whole days", Durations.Unit.DAYS);
+        between(registry, "duration.inSeconds", "seconds", Durations.Unit.SECONDS);
+    }
+
+    private static void constructors(
+            FunctionLibrary.Registry registry, String name, String result, TemporalType type) {
+        registry.add(
+                name + "(value?: STRING | MAP | TEMPORAL): " + result,
+                "From ISO 8601, components or another temporal value; by default the current time.",
+                (context, a) -> create(name, type, context, a));
+        for (String clock : new String[] {"transaction", "statement", "realtime"}) {
+            registry.add(
+                    name + "." + clock + "(timezone?: STRING): " + result,
+                    "The time of the query; by default in UTC.",
+                    (context, a) -> now(type, context, a));
+        }
+        registry.add(
+                name + ".truncate(unit: STRING, value?: TEMPORAL, fields?: MAP): " + result,
+                "Truncates to a unit, then sets the fields.",
+                (context, a) -> truncate(type, context, a));
     }
 
     private static Object create(
@@ -114,11 +114,10 @@ final class TemporalFunctions {
     }
 
     private static void between(
-            FunctionLibrary.Registry registry, String name, Durations.Unit unit) {
+            FunctionLibrary.Registry registry, String name, String units, Durations.Unit unit) {
         registry.add(
-                name,
-                2,
-                2,
+                name + "(from: TEMPORAL, to: TEMPORAL): DURATION",
+                "The difference in " + units + ".",
                 (_, a) -> {
                     if (a[0] instanceof Temporal from && a[1] instanceof Temporal to) {
                         return Durations.between(unit, from, to);

@@ -152,7 +152,7 @@ public final class CypherParser {
         if (text.equals("'") || text.equals("\"") || text.equals("`")) {
             return CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(token),
-                    "The text that begins with %s has no end.".formatted(text));
+                    "Unterminated string or name: the closing %s is missing.".formatted(text));
         }
         return CypherError.INVALID_UNICODE_CHARACTER.at(
                 SourcePositions.of(token), "The character '%s' is not valid here.".formatted(text));
@@ -179,7 +179,7 @@ public final class CypherParser {
             if (token.getChannel() == Token.DEFAULT_CHANNEL && ++count > TOKENS_MAX) {
                 throw CypherError.UNEXPECTED_SYNTAX.at(
                         SourcePositions.of(token),
-                        "The query has more than %,d words and signs. Pass data as parameters."
+                        "The query has more than %,d tokens. Pass data as parameters."
                                 .formatted(TOKENS_MAX));
             }
             super.emit(token);

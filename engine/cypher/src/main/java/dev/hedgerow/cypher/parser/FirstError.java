@@ -79,7 +79,7 @@ final class FirstError extends BaseErrorListener {
         if (before != null
                 && before.getType() == Cypher25Lexer.AS
                 && (text.startsWith("'") || text.startsWith("\""))) {
-            return "An alias is a name, not a text. Write AS `%s`."
+            return "An alias is a name, not a string. Write AS `%s`."
                     .formatted(text.substring(1, text.length() - 1));
         }
         if (before != null && before.getText().equals("=") && text.equals("=")) {

@@ -34,7 +34,7 @@ record RegularExpressions(Evaluator text, Evaluator pattern) implements Evaluato
                     .matches();
         } catch (StackOverflowError _) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "The regular expression %s is too complex for this text."
+                    "The regular expression %s is too complex for this string."
                             .formatted(ValueFormat.described(source)));
         }
     }

@@ -58,7 +58,7 @@ final class Scope {
         Slot slot = slots.get(name);
         if (slot == null && ungrouped.contains(name)) {
             throw CypherError.AMBIGUOUS_AGGREGATION_EXPRESSION.of(
-                    "'%s' stands beside an aggregate, so it has to be a column too."
+                    "'%s' is used next to an aggregate, so it must also be a grouping key."
                             .formatted(name));
         }
         return slot;

@@ -15,27 +15,22 @@ public interface Procedures {
     /** The procedure with a name, which has to have the right case. */
     Optional<Procedure> find(String name);
 
-    /** The procedures that every graph has. They list names, as tools expect it. */
+    /** The procedures that every graph has. They list names, as tools for Neo4j expect. */
+    List<Procedure> BUILT_IN =
+            List.of(
+                    names("db.labels", "The node types and interfaces of the schema.", "label", GraphVocabulary::labels),
+                    names("db.relationshipTypes", "The edge types of the schema.", "relationshipType", GraphVocabulary::relationshipTypes),
+                    names("db.propertyKeys", "The names of all properties of the schema.", "propertyKey", Procedures::properties));
+
+    /** Finds the {@link #BUILT_IN} procedures. */
     Procedures STANDARD =
-            name ->
-                    switch (name) {
-                        case "db.labels" ->
-                                Optional.of(names(name, "label", GraphVocabulary::labels));
-                        case "db.relationshipTypes" ->
-                                Optional.of(
-                                        names(
-                                                name,
-                                                "relationshipType",
-                                                GraphVocabulary::relationshipTypes));
-                        case "db.propertyKeys" ->
-                                Optional.of(names(name, "propertyKey", Procedures::properties));
-                        default -> Optional.empty();
-                    };
+            name -> BUILT_IN.stream().filter(each -> each.name().equals(name)).findFirst();
 
     private static Procedure names(
-            String name, String column, Function<GraphVocabulary, Collection<String>> names) {
+            String name, String description, String column, Function<GraphVocabulary, Collection<String>> names) {
         return new Procedure(
                 name,
+                description,
                 List.of(),
                 List.of(new Procedure.Field(column, "STRING", false)),
                 (graph, _) -> rows(graph, names));

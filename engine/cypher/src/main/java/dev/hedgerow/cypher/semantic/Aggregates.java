@@ -4,31 +4,17 @@ import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.CountAll;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.ExpressionTree;
-import java.util.Set;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import org.jspecify.annotations.Nullable;
 
 /** The functions that compute one value from many rows. */
 public final class Aggregates {
-    /** Their names in lower case. */
-    public static final Set<String> NAMES =
-            Set.of(
-                    "count",
-                    "sum",
-                    "avg",
-                    "min",
-                    "max",
-                    "collect",
-                    "stdev",
-                    "stdevp",
-                    "percentilecont",
-                    "percentiledisc");
-
     private Aggregates() {}
 
     /** Whether the expression is an aggregate itself. */
     public static boolean isAggregate(Expression expression) {
         return expression instanceof CountAll
-                || (expression instanceof FunctionCall call && NAMES.contains(call.name()));
+                || (expression instanceof FunctionCall call && FunctionLibrary.isAggregate(call.name()));
     }
 
     /** Whether the expression or a part of it is an aggregate. */

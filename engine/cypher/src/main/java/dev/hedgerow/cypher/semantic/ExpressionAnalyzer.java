@@ -239,7 +239,7 @@ final class ExpressionAnalyzer {
         if (expression != null && Aggregates.isIn(expression)) {
             throw CypherError.INVALID_AGGREGATION.at(
                     ExpressionPositions.of(expression),
-                    "Aggregates cannot stand inside of a list.");
+                    "Aggregates are not allowed inside a list expression.");
         }
     }
 

@@ -5,7 +5,7 @@ import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.function.FunctionLibrary;
-import dev.hedgerow.cypher.function.ScalarFunction;
+import dev.hedgerow.cypher.function.Signature;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.Map;
@@ -46,14 +46,11 @@ final class FunctionCheck {
     }
 
     void check(FunctionCall call, Variables variables) {
-        boolean aggregate = Aggregates.NAMES.contains(call.name());
-        ScalarFunction function = FunctionLibrary.find(call.name()).orElse(null);
-        if (!aggregate && function == null) {
-            throw unknown(call);
-        }
+        Signature signature = FunctionLibrary.signature(call.name()).orElseThrow(() -> unknown(call));
+        boolean aggregate = FunctionLibrary.isAggregate(call.name());
         int count = call.arguments().size();
-        int min = function == null ? call.name().startsWith("percentile") ? 2 : 1 : function.min();
-        int max = function == null ? min : function.max();
+        int min = signature.min();
+        int max = signature.max();
         if (count < min || count > max) {
             throw CypherError.INVALID_NUMBER_OF_ARGUMENTS.at(
                     call.position(),
@@ -79,7 +76,6 @@ final class FunctionCheck {
     private static RuntimeException unknown(FunctionCall call) {
         String equivalent = EQUIVALENTS.get(call.name());
         var names = new ArrayList<>(FunctionLibrary.names());
-        names.addAll(Aggregates.NAMES);
         String fix =
                 equivalent != null
                         ? "use " + equivalent

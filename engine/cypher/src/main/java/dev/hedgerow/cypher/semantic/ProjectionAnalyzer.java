@@ -147,7 +147,7 @@ final class ProjectionAnalyzer {
                             if (each instanceof Variable(String name, var position)) {
                                 throw CypherError.AMBIGUOUS_AGGREGATION_EXPRESSION.at(
                                         position,
-                                        "'%s' stands beside an aggregate, so it has to be a column too."
+                                        "'%s' is used next to an aggregate, so it must also be a grouping key."
                                                 .formatted(name));
                             }
                             return null;

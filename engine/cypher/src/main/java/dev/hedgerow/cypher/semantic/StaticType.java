@@ -9,9 +9,9 @@ enum StaticType {
     PATH("path"),
     LIST("list"),
     MAP("map"),
-    BOOLEAN("truth value"),
+    BOOLEAN("boolean"),
     NUMBER("number"),
-    STRING("text");
+    STRING("string");
 
     private final String title;
 

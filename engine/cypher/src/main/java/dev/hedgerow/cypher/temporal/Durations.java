@@ -99,7 +99,7 @@ public final class Durations {
     /** Reads ISO 8601, like {@code P1Y2M3DT4H5M6.7S}. */
     public static DurationValue parse(String text) {
         if (text.length() > TEXT_MAX) {
-            throw TemporalType.invalid("The text is too long for a duration.");
+            throw TemporalType.invalid("The string is too long for a duration.");
         }
         Matcher units = UNITS.matcher(text);
         if (units.matches() && text.length() > 2 && !text.endsWith("T")) {

@@ -221,6 +221,6 @@ public final class TemporalFields {
         if (value instanceof String text) {
             return text;
         }
-        throw TemporalType.invalid("A time zone is a text, like 'Europe/Stockholm' or '+01:00'.");
+        throw TemporalType.invalid("A time zone is a string, like 'Europe/Stockholm' or '+01:00'.");
     }
 }

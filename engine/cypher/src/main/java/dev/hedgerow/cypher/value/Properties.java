@@ -49,7 +49,7 @@ public final class Properties {
             return get(target, name);
         }
         throw CypherError.MAP_ELEMENT_ACCESS_BY_NON_STRING.of(
-                "The name of a property is a text, not %s."
+                "The name of a property is a string, not %s."
                         .formatted(ValueFormat.described(index)));
     }
 

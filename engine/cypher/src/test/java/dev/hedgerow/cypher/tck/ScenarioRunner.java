@@ -235,6 +235,7 @@ public final class ScenarioRunner {
                 name,
                 new Procedure(
                         name,
+                        "Declared by the scenario.",
                         inputs,
                         outputs,
                         (_, arguments) ->

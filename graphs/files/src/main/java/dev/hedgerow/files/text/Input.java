@@ -29,7 +29,7 @@ public final class Input extends FilterInputStream {
     public static Input open(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw failed(file.toString(), "it is a folder; name a file in it", null);
+                throw failed(file.toString(), "it is a directory; name a file in it", null);
             }
             return new Input(
                     Files.newInputStream(file), file.toString(), OptionalLong.of(Files.size(file)));

@@ -71,7 +71,7 @@ public final class Branches {
         if (own >= quota.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has made %d branches of the graph, which is the limit: delete some first"
+                    "%s has created %d branches of the graph, which is the limit: delete some first"
                             .formatted(actor, own));
         }
     }

@@ -115,7 +115,7 @@ public final class SchemaMigration {
             case SchemaPlan.Refused(var violations) ->
                     throw HedgerowException.refused(
                             Failure.SCHEMA_INVALID,
-                            "The graph cannot be brought to this schema; nothing was changed",
+                            "The graph cannot be migrated to this schema; nothing was changed",
                             violations);
             case SchemaPlan.Ready(var result, var steps) when steps.isEmpty() ->
                     new SchemaMigrationResult(

@@ -112,7 +112,7 @@ final class AnnotationRules {
                     if (plain == null || first.isPresent() || !options.isEmpty()) {
                         problems.report(
                                 argument.at(),
-                                "@%s takes one text, number or word, and then options"
+                                "@%s takes one string, number or identifier, followed by options"
                                         .formatted(mark.name().text()));
                         return Optional.empty();
                     }
@@ -129,11 +129,11 @@ final class AnnotationRules {
         String name = mark.name().text();
         if (TEXTS.contains(name) && !(first.orElse(null) instanceof String)) {
             problems.report(
-                    mark.name(), "@%s needs a text".formatted(name), "write @" + name + "(\"…\")");
+                    mark.name(), "@%s needs a string".formatted(name), "write @" + name + "(\"…\")");
             return false;
         }
         if (first.orElse(null) instanceof String text && text.length() > TEXT_MAX) {
-            problems.report(mark.name(), "a text has at most %,d characters".formatted(TEXT_MAX));
+            problems.report(mark.name(), "a string has at most %,d characters".formatted(TEXT_MAX));
             return false;
         }
         return true;

@@ -74,7 +74,7 @@ final class CardinalityCompiler {
         if (read.isEmpty()) {
             problems.report(
                     at,
-                    "the bounds of @card are whole numbers, 0 to %,d, at least 1 above"
+                    "the bounds of @card are integers, 0 to %,d, at least 1 above"
                             .formatted(MAX.intValue()),
                     "as in 0..1 or 1..");
         } else if ((out ? outgoing : incoming) != null) {

@@ -84,7 +84,7 @@ final class Lexer {
         String fix =
                 switch (c) {
                     case ';' -> "separate properties by a new line or a comma";
-                    case '\'' -> "write texts in double quotes";
+                    case '\'' -> "write strings in double quotes";
                     case '#' -> "begin comments with //";
                     default -> "";
                 };
@@ -156,7 +156,7 @@ final class Lexer {
                 problems.report(
                         line,
                         column(start),
-                        "the text is not closed in its line",
+                        "unterminated string",
                         "add \" and write \\n for a line break");
                 add(Kind.TEXT, meaning.toString(), start);
                 return;
@@ -169,7 +169,7 @@ final class Lexer {
         }
         at++;
         if (meaning.codePoints().anyMatch(Lexer::isHalf)) {
-            problems.report(line, column(start), "the text contains half of a surrogate pair", "");
+            problems.report(line, column(start), "the string contains an unpaired surrogate", "");
         }
         add(Kind.TEXT, meaning.toString(), start);
     }
@@ -195,7 +195,7 @@ final class Lexer {
                         line,
                         column(at),
                         end
-                                ? "the text ends in a backslash"
+                                ? "the string ends in a backslash"
                                 : "`\\" + escaped + "` is not a valid escape sequence",
                         end ? "" : "write `\\\\" + escaped + "` for a backslash");
                 at += end ? 1 : 2;

@@ -180,7 +180,7 @@ final class RuleCompiler {
         if (type != Scalar.STRING) {
             problems.report(
                     mark.name(),
-                    "@check requires texts; %s is %s".formatted(property.name(), type));
+                    "@check requires strings; %s is %s".formatted(property.name(), type));
         } else if (!(argument instanceof Argument.Literal literal)
                 || !(literal.value() instanceof String text)) {
             problems.report(argument.at(), "expected a pattern", "as in \"^[A-Z]+$\"");

@@ -30,7 +30,7 @@ record Token(Kind kind, String text, int line, int column) {
     public String toString() {
         return switch (kind) {
             case END -> "the end of the file";
-            case TEXT -> "a text";
+            case TEXT -> "a string";
             case NAME, TYPE, WORD, NUMBER, SYMBOL ->
                     "`" + (text.length() > 64 ? text.substring(0, 64) + "…" : text) + "`";
         };

@@ -101,7 +101,7 @@ final class TypeParser {
             Token value = tokenStream.peek();
             if (!isEnumValue(value)) {
                 throw tokenStream.fail(
-                        "expected a word of an enum, found " + value,
+                        "expected an enum value, found " + value,
                         value.kind() == Kind.TEXT
                                 ? "write it without quotes"
                                 : "use letters from a to z, digits, _ and -");
@@ -112,10 +112,10 @@ final class TypeParser {
             } else if (!values.add(value.text())) {
                 problems.report(value, "%s is in the enum twice".formatted(value), "remove it");
             } else if (values.size() == ENUM_VALUES_MAX + 1) {
-                problems.report(value, "an enum has at most %,d words".formatted(ENUM_VALUES_MAX));
+                problems.report(value, "an enum has at most %,d values".formatted(ENUM_VALUES_MAX));
             }
         } while (tokenStream.accept(","));
-        tokenStream.expect(")", "or `,` after a word of an enum");
+        tokenStream.expect(")", "or `,` after an enum value");
         return new ValueType.Enumeration(List.copyOf(values));
     }
 

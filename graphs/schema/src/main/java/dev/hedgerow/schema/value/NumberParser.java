@@ -61,7 +61,7 @@ final class NumberParser {
     }
 
     private static ParseResult outside(BigInteger min, BigInteger max) {
-        return new ParseResult.Bad("is not a whole number from " + min + " to " + max);
+        return new ParseResult.Mismatch("an integer from " + min + " to " + max, "");
     }
 
     static ParseResult decimal(Object raw, ValueType.Decimal type) {
@@ -98,7 +98,7 @@ final class NumberParser {
         }
         if (isWhole(raw) && new BigDecimal(nearest).compareTo(number) != 0) {
             return new ParseResult.Bad(
-                    "is a whole number that F64 would round", "use I64 or Decimal");
+                    "is an integer that F64 would round", "use I64 or Decimal");
         }
         return new ParseResult.Good(nearest == 0 && isNegative(raw) ? (Object) (-0.0) : nearest);
     }
@@ -114,7 +114,7 @@ final class NumberParser {
             return new ParseResult.Bad("is out of the range of F32");
         }
         if (isWhole(raw) && new BigDecimal(nearest).compareTo(number) != 0) {
-            return new ParseResult.Bad("is a whole number that F32 would round", "use F64 or I64");
+            return new ParseResult.Bad("is an integer that F32 would round", "use F64 or I64");
         }
         return new ParseResult.Good(
                 nearest == 0 && isNegative(raw)

@@ -5,6 +5,13 @@ sealed interface ParseResult {
     record Good(Object value) implements ParseResult {}
 
     /**
+     * A value of another type.
+     *
+     * @param expected such as {@code a string}
+     */
+    record Mismatch(String expected, String fix) implements ParseResult {}
+
+    /**
      * @param problem follows the value in the message, such as {@code is not a date}
      */
     record Bad(String problem, String fix) implements ParseResult {

@@ -21,7 +21,7 @@ public final class TextParser {
 
     static ParseResult string(Object raw) {
         if (!(raw instanceof String text)) {
-            return new ParseResult.Bad("is not a text", "write it in quotes");
+            return new ParseResult.Mismatch("a string", "write it in quotes");
         }
         return JsonTree.isWellFormed(text)
                 ? new ParseResult.Good(text)
@@ -35,7 +35,7 @@ public final class TextParser {
                     new ParseResult.Good(true);
             case String text when text.toLowerCase(Locale.ROOT).equals("false") ->
                     new ParseResult.Good(false);
-            default -> new ParseResult.Bad("is not a truth value", "write true or false");
+            default -> new ParseResult.Mismatch("true or false", "");
         };
     }
 

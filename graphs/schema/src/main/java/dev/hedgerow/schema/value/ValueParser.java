@@ -44,6 +44,8 @@ public final class ValueParser {
         }
         return switch (read(property.type(), raw)) {
             case ParseResult.Good(Object value) -> new Values.Typed(value);
+            case ParseResult.Mismatch(String expected, String fix) ->
+                    refused(place, "%s: expected %s, got %s".formatted(property.name(), expected, ValuePreview.of(raw)), fix);
             case ParseResult.Bad(String problem, String fix) ->
                     refused(
                             place,
@@ -113,6 +115,9 @@ public final class ValueParser {
             }
             switch (read(element, one)) {
                 case ParseResult.Good(Object value) -> values.add(value);
+                case ParseResult.Mismatch(String expected, String fix) -> {
+                    return new ParseResult.Bad("has the element %d, %s, which is not %s".formatted(index, ValuePreview.of(one), expected), fix);
+                }
                 case ParseResult.Bad(String problem, String fix) -> {
                     return new ParseResult.Bad(
                             "has the element %d, %s, which %s"

@@ -20,22 +20,13 @@ class SchemaLanguagePageTest {
     private static final Path PAGE = Repository.file("docs/schema-language.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /** The indented blocks without the commands in them. */
+    /** The fenced blocks in the schema language. */
     static List<String> examples() throws IOException {
-        var examples = new ArrayList<String>();
-        var example = new StringBuilder();
-        boolean blank = true;
-        for (String line : Files.readAllLines(PAGE)) {
-            boolean indented = line.startsWith("    ") && (blank || !example.isEmpty());
-            if (indented && !line.strip().startsWith("hedgerow ")) {
-                example.append(line).append('\n');
-            } else if (!indented && !line.isBlank() && !example.isEmpty()) {
-                examples.add(example.toString());
-                example.setLength(0);
-            }
-            blank = line.isBlank();
-        }
-        return examples;
+        return Pattern.compile("```pg\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
     }
 
     @ParameterizedTest

@@ -145,11 +145,11 @@ class RowCheckTest {
                 .isEqualTo(new RowCheck.Key(List.of("de", 7L)));
         assertThat(PLACE.key(List.of("de"), "f:1").toString())
                 .contains("the key of Place is (country, number); here are 1 values");
-        assertThat(PLACE.key(List.of("de", "x"), "f:1").toString()).contains("whole number");
+        assertThat(PLACE.key(List.of("de", "x"), "f:1").toString()).contains("integer");
         assertThat(NOTE.key(List.of("abc"), "f:1")).isEqualTo(new RowCheck.Key(List.of("abc")));
         assertThat(NOTE.key(List.of(""), "f:1").toString()).contains("name one by its id");
         assertThat(RowCheck.of(SCHEMA.edge(4)).key(List.of("e1"), "f:1"))
                 .isEqualTo(new RowCheck.Key(List.of("e1")));
-        assertThat(PERSON.key(Arrays.asList((Object) 5L), "f:1").toString()).contains("a text");
+        assertThat(PERSON.key(Arrays.asList((Object) 5L), "f:1").toString()).contains("a string");
     }
 }

@@ -61,7 +61,7 @@ class TypedValuesTest {
             assertThat(typed(type, new BigDecimal(inside + ".00"))).isEqualTo(typed(type, inside));
         }
         for (BigInteger outside : List.of(min.subtract(BigInteger.ONE), max.add(BigInteger.ONE))) {
-            assertThat(refusal(type, outside)).contains("is not a whole number from " + min);
+            assertThat(refusal(type, outside)).contains("expected an integer from " + min);
             assertThat(refusal(type, outside.toString())).contains(type);
         }
         assertThat(typed(type, 7L)).isEqualTo(7L);
@@ -72,16 +72,16 @@ class TypedValuesTest {
     @ValueSource(
             strings = {"1.5", "", " 1", "1 ", "0x1", "١", "1e-1", "NaN", "1,000", "1e9999", "+1"})
     void fractionIsRefusedAsAWholeNumber(String text) {
-        assertThat(refusal("I32", text)).contains("is not a whole number");
+        assertThat(refusal("I32", text)).contains("expected an integer");
     }
 
     @Test
     void wholeNumbersAreNeitherTextsNorTruthValues() {
         assertThat(refusal("String", 5L))
-                .isEqualTo("here: p: 5 is not a text (String) (write it in quotes)");
+                .isEqualTo("here: p: expected a string, got 5 (write it in quotes)");
         assertThat(refusal("Bool", 1L)).contains("write true or false");
-        assertThat(refusal("I32", true)).contains("is not a whole number");
-        assertThat(refusal("I32", List.of(1L))).contains("a list of 1 is not a whole number");
+        assertThat(refusal("I32", true)).contains("expected an integer");
+        assertThat(refusal("I32", List.of(1L))).contains("expected an integer", "got a list of 1");
         assertThat(refusal("I32", null)).isEqualTo("here: p is null (it needs a value)");
         assertThat(typed("I32?", null)).isNull();
     }
@@ -205,7 +205,7 @@ class TypedValuesTest {
                         "here: p: 'gren' is not one of red, green (enum) (did you mean"
                                 + " `green`?)");
         assertThat(typed("Bool", "TRUE")).isEqualTo(true);
-        assertThat(refusal("Bool", "yes")).contains("truth value");
+        assertThat(refusal("Bool", "yes")).contains("expected true or false, got 'yes'");
         assertThat(refusal("String", "\ud800")).contains("surrogate");
     }
 
@@ -236,7 +236,7 @@ class TypedValuesTest {
         assertThat(typed("[I32]", "[1, 2]")).isEqualTo(List.of(1L, 2L));
         assertThat(typed("[String]", "[]")).isEqualTo(List.of());
         assertThat(refusal("[I32]", List.of(1L, "x")))
-                .contains("has the element 1, 'x', which is not a whole number");
+                .contains("has the element 1, 'x', which is not an integer");
         assertThat(refusal("[I32]", Arrays.asList(1L, null))).contains("has null as element 1");
         assertThat(refusal("[I32]", "1,2")).contains("write it as a JSON array");
         Vector vector = new Vector(new float[] {0.5f, 0.1f});

@@ -155,7 +155,7 @@ public final class JsonBodies {
 
     private static String expected(Class<?> type) {
         if (type == String.class) {
-            return "a text";
+            return "a string";
         } else if (type == Boolean.class || type == boolean.class) {
             return "true or false";
         } else if (Number.class.isAssignableFrom(type) || type.isPrimitive()) {

@@ -52,7 +52,7 @@ public final class ClusterStart {
                         .ifPresent(own -> {
                             throw HedgerowException.of(
                                     Failure.WRONG_STATE,
-                                    "The data folder %s is that of %s, but its folder 'cluster' is that of %s; restore the files of one node"
+                                    "The data directory %s is that of %s, but its directory 'cluster' is that of %s; restore the files of one node"
                                             .formatted(data, own.instance(), member.self()));
                         }));
         return cluster;
@@ -68,7 +68,7 @@ public final class ClusterStart {
         if (!DurableFiles.names(data.resolve("store")).isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The node in %s has own data, which it would lose; choose a new folder with --data"
+                    "The node in %s has own data, which it would lose; choose a new directory with --data"
                             .formatted(data));
         }
         Identity identity = Identity.create(data, environment);

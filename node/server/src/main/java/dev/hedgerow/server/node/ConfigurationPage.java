@@ -14,7 +14,7 @@ public final class ConfigurationPage {
                         `hedgerow config reference` generates this page.
 
                         A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
-                        the file `hedgerow.properties` of the working folder (`port = 7420`). `--config FILE` names another file.
+                        the file `hedgerow.properties` of the working directory (`port = 7420`). `--config FILE` names another file.
                         Flags override the environment, and the environment overrides the file. With an invalid setting the node does not
                         start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
 
@@ -46,9 +46,9 @@ public final class ConfigurationPage {
                         | variable | description |
                         |---|---|
                         | `HEDGEROW_URL` | The address of the node. Default: a node on this machine. |
-                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data folder of that node. |
-                        | `HEDGEROW_CA` | A PEM file with the authorities that the command trusts for TLS. Default: those of Java. Nodes on this machine need none. |
-                        | `HEDGEROW_GRAPH` | The graph that `.` stands for. Default: the graph of `hedgerow use`. |
+                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data directory of that node. |
+                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: those of Java. Nodes on this machine need none. |
+                        | `HEDGEROW_GRAPH` | The graph that `.` refers to. Default: the graph of `hedgerow use`. |
                         | `NO_COLOR` | Disables bold and faint text. |
                         """)
                 .toString();

@@ -280,7 +280,7 @@ public final class ConfigurationReader {
                 violations.add(
                         new Violation(
                                 value(NodeOption.BIND).place(),
-                                "%s can be reached from other machines, and tokens would travel in clear text"
+                                "%s can be reached from other machines, and tokens would travel in plaintext"
                                         .formatted(bind),
                                 "add --tls in a cluster, or --tls-certificate and --tls-key, or --insecure if something in front of it does TLS"));
             }

@@ -46,7 +46,7 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(Node.class.getName());
     private static final String ZONE = "local";
     private static final String DEPOSED =
-            "A newer process has joined as this instance; this one is refused from now on";
+            "A newer process has joined as this instance; this one is rejected from now on";
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
 
     /** The share of the heap that one query can use. */

@@ -74,7 +74,7 @@ public final class NodeFiles {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
-                    "The data folder %s cannot be used: %s; choose another with --data"
+                    "The data directory %s cannot be used: %s; choose another with --data"
                             .formatted(data, e.getMessage()));
         }
         checkStore();
@@ -90,7 +90,7 @@ public final class NodeFiles {
                 && DurableFiles.names(store).isEmpty()) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The folder %s is empty, but this node had data; restore a backup, or choose a new folder with --data"
+                    "The directory %s is empty, but this node had data; restore a backup, or choose a new directory with --data"
                             .formatted(store));
         }
     }

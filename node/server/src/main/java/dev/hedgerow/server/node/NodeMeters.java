@@ -104,7 +104,7 @@ final class NodeMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.disk.free", () -> data.toFile().getUsableSpace())
-                .description("Free bytes of the disk with the data folder")
+                .description("Free bytes of the disk with the data directory")
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);

@@ -10,8 +10,8 @@ public enum NodeOption {
     DATA(
             "data",
             "hedgerow-data",
-            "a folder",
-            "The data folder: the store, volumes, the administrator's token and logs. The node "
+            "a directory",
+            "The data directory: the store, volumes, the administrator's token and logs. The node "
                     + "creates it. Only one node can use it at a time."),
     BIND(
             "bind",
@@ -34,7 +34,7 @@ public enum NodeOption {
             "false",
             "true or false",
             "Whether REST and the DynamoDB API use TLS, with a certificate of the node's cluster. "
-                    + "Clients trust `cluster/authority.pem` in the data folder. The node renews the certificate."),
+                    + "Clients trust `cluster/authority.pem` in the data directory. The node renews the certificate."),
     TLS_CERTIFICATE(
             "tls-certificate",
             "none",
@@ -95,7 +95,7 @@ public enum NodeOption {
             "tenant-requests",
             "896",
             "1 to 1024",
-            "The maximum number of concurrent REST requests of a tenant. More requests are refused "
+            "The maximum number of concurrent REST requests of a tenant. More requests are rejected "
                     + "with `overloaded` and can be retried. The limit of the node is 1,024."),
     TENANT_BODY_MEMORY(
             "tenant-body-memory",
@@ -149,7 +149,7 @@ public enum NodeOption {
             "join",
             "none",
             "HOST:PORT",
-            "The REST address of a running member of a cluster. A node with an empty data folder joins this "
+            "The REST address of a running member of a cluster. A node with an empty data directory joins this "
                     + "cluster; later starts ignore the setting."),
     JOIN_TOKEN(
             "token",
@@ -160,7 +160,7 @@ public enum NodeOption {
             "insecure",
             "false",
             "true or false",
-            "Whether the node can listen beyond this machine without TLS. Tokens travel in clear text, so put a "
+            "Whether the node can listen beyond this machine without TLS. Tokens travel in plaintext, so put a "
                     + "proxy with TLS in front of it.");
 
     private static final String PREFIX = "HEDGEROW_";

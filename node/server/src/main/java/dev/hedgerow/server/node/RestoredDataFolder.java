@@ -34,7 +34,7 @@ public final class RestoredDataFolder {
             if (!PrivateFolders.isEmpty(data)) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "%s is not empty: restore needs a new or empty folder".formatted(data));
+                        "%s is not empty: restore needs a new or empty directory".formatted(data));
             }
             var _ = PrivateFolders.make(data);
             Backup found = Backups.restore(backup, data.resolve("store"));

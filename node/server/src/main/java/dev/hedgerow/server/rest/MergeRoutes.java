@@ -181,7 +181,7 @@ final class MergeRoutes {
         int listed = conflicts.conflicts().size();
         return HedgerowException.of(
                 Failure.MERGE_CONFLICT,
-                "%d %s%s; nothing was merged, settle each with a resolution%s"
+                "%d %s%s; nothing was merged, each needs a resolution%s"
                         .formatted(
                                 conflicts.total(),
                                 conflicts.total() == 1 ? "conflict" : "conflicts",

@@ -176,7 +176,7 @@ public final class RestContext {
                                 HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
                                         "The request has no bearer token; send the one in the"
-                                                + " file 'token' of the node's data folder")));
+                                                + " file 'token' of the node's data directory")));
     }
 
     static String graph(Call call) {

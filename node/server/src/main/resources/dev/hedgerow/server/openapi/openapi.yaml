@@ -949,7 +949,7 @@ paths:
       operationId: backup
       description: |
         Backs up the store, as it is at one timestamp, into a folder on the node's machine. The node keeps running.
-        `hedgerow restore` creates a data folder from the backup. This needs the right to administer all graphs.
+        `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/BackupWanted"}}}}
       responses:

@@ -135,7 +135,7 @@ final class SchemaCheck {
 
     private void string(JsonNode schema, JsonNode value, String at) {
         if (!value.isString()) {
-            problems.add(at + ": " + value + " is not a text");
+            problems.add(at + ": " + value + " is not a string");
             return;
         }
         String text = value.asString();

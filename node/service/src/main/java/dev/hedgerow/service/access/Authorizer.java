@@ -41,8 +41,8 @@ public final class Authorizer {
             String word = needed.name().toLowerCase(Locale.ROOT);
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not %s: that needs the right to %s"
-                            .formatted(principal.actor(), what, word),
+                    "The token of %s may not %s: that needs the right '%s', and it has only '%s'"
+                            .formatted(principal.actor(), what, word, principal.right().name().toLowerCase(Locale.ROOT)),
                     Map.of("actor", principal.actor(), "needs", word));
         }
     }
@@ -57,8 +57,8 @@ public final class Authorizer {
         if (!principal.scope().isWhole()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not %s: it is for %s only"
-                            .formatted(principal.actor(), what, principal.scope()),
+                    "The token of %s may not %s: it is restricted to %s. Use a token without a restriction of graphs or branches"
+                            .formatted(principal.actor(), what, principal.scope().restriction()),
                     Map.of("actor", principal.actor(), "needs", "a token for all graphs"));
         }
     }
@@ -149,18 +149,8 @@ public final class Authorizer {
         if (!principal.scope().includesBranch(branch)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not %s on %s: it writes %s"
-                            .formatted(
-                                    principal.actor(),
-                                    what,
-                                    branch,
-                                    principal
-                                            .scope()
-                                            .branches()
-                                            .filter(prefix -> !prefix.isEmpty())
-                                            .map(prefix ->
-                                                    "only to branches that begin with " + prefix)
-                                            .orElse("to no branch")),
+                    "The token of %s may not %s: it cannot write to the branch '%s'. It is restricted to %s"
+                            .formatted(principal.actor(), what, branch, principal.scope().restriction()),
                     Map.of("actor", principal.actor(), "branch", branch));
         }
     }

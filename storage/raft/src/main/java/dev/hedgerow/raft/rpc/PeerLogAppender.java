@@ -168,7 +168,7 @@ final class PeerLogAppender extends LogAppenderBase {
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (follower.getNextIndex() == first) {
-                    throw new IOException("It refuses entry %d".formatted(first));
+                    throw new IOException("It rejects entry %d".formatted(first));
                 }
             }
             case NOT_LEADER, UNRECOGNIZED -> clock.sleep(RETRY);

@@ -38,7 +38,7 @@ public final class StoreFolder {
         if (Files.exists(folder.resolve(RESTORING_FILE))) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "A restore into %s was not completed; empty the folder and restore again"
+                    "A restore into %s was not completed; empty the directory and restore again"
                             .formatted(folder));
         }
         Path file = folder.resolve(FORMAT_FILE);
@@ -64,7 +64,7 @@ public final class StoreFolder {
     private static HedgerowException missing(Path folder) {
         return HedgerowException.of(
                 Failure.CORRUPT,
-                "The folder %s had data, and files of it are missing; restore a backup"
+                "The directory %s had data, and files of it are missing; restore a backup"
                         .formatted(folder));
     }
 
@@ -149,12 +149,12 @@ public final class StoreFolder {
             try (Stream<Path> files = Files.list(folder)) {
                 if (files.findAny().isPresent()) {
                     throw HedgerowException.of(
-                            Failure.ALREADY_EXISTS, "The folder %s is not empty".formatted(folder));
+                            Failure.ALREADY_EXISTS, "The directory %s is not empty".formatted(folder));
                 }
             }
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The folder %s cannot be made".formatted(folder));
+                    e, Failure.INPUT_OUTPUT, "The directory %s cannot be created".formatted(folder));
         }
     }
 }

@@ -70,7 +70,7 @@ public final class IdempotencyTokens {
                 || token.born().plus(Token.VALID).isBefore(now)) {
             throw HedgerowException.of(
                     Failure.TOKEN_EXPIRED,
-                    "The idempotency key was made at %s and it is %s now; send a new one"
+                    "The idempotency key was created at %s and it is %s now; send a new one"
                             .formatted(token.born(), now));
         }
         return transaction

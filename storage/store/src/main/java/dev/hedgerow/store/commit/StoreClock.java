@@ -54,7 +54,7 @@ public final class StoreClock implements InstantSource {
         if (Duration.between(wall, min).compareTo(STEP_MAX) > 0) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The newest commit is of {0} and this machine''s clock says {1}; the store''s time goes on from the commit",
+                    "The newest commit is of {0} and this machine''s clock says {1}; the store''s time continues from the commit",
                     min,
                     wall);
         }

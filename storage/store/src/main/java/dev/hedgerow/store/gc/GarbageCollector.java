@@ -107,7 +107,7 @@ public final class GarbageCollector {
         } catch (HedgerowException e) {
             LOG.log(Level.DEBUG, "garbage collection is postponed", e);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "the past could not be collected; trying again later", e);
+            LOG.log(Level.WARNING, "garbage collection failed; retrying later", e);
         }
     }
 

@@ -35,7 +35,7 @@ final class NativeAccessGuard {
             throw HedgerowException.causedBy(
                     seen,
                     Failure.CORRUPT,
-                    "The store refuses all requests, because stored data is damaged; restore it from a backup");
+                    "The store rejects all requests, because stored data is damaged; restore it from a backup");
         }
     }
 

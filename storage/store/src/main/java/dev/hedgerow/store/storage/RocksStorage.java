@@ -116,7 +116,7 @@ public final class RocksStorage implements Storage {
         } catch (IOException e) {
             closeOptions(taken);
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The folder %s cannot be used".formatted(folder));
+                    e, Failure.INPUT_OUTPUT, "The directory %s cannot be used".formatted(folder));
         } catch (HedgerowException e) {
             closeOptions(taken);
             throw e;

@@ -1,4 +1,4 @@
-package dev.hedgerow.cli.command;
+package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.session.Session;

@@ -1,4 +1,4 @@
-package dev.hedgerow.cli.command;
+package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.cli.session.Session;
@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The command {@code instance list}, which shows the nodes of the fleet. */
-@Command(name = "instance", description = "List the running nodes")
+@Command(name = "instance", description = "List the running servers")
 public final class InstanceCommands {
     private final Session session;
 

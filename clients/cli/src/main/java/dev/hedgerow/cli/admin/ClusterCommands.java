@@ -1,4 +1,4 @@
-package dev.hedgerow.cli.command;
+package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.cli.session.Session;
@@ -18,10 +18,7 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code cluster status|nodes|token|verify|ranges|move|transfer|remove}. */
 @Command(
         name = "cluster",
-        description = {
-            "Show and change the members of a cluster",
-            "'hedgerow cluster init --data DIR' makes a stopped node the first member."
-        })
+        description = "Create a cluster, and show and change its members")
 public final class ClusterCommands {
     private final Session session;
 
@@ -73,6 +70,17 @@ public final class ClusterCommands {
         return table;
     }
 
+    @Command(name = "init", description = {"Make a stopped server the first member of a new cluster", "--data DIR names its data directory, whose data becomes that of the cluster."})
+    int init(
+            @Option(
+                            names = "--cluster-address",
+                            paramLabel = "HOST:PORT",
+                            description = "Where other members reach it; default: 127.0.0.1:7421")
+                    Optional<String> address) {
+        throw LauncherCommands.needsLauncher(
+                "cluster init" + address.map(" --cluster-address "::concat).orElse(""));
+    }
+
     @Command(name = "nodes", description = "List the members")
     int nodes() {
         return session.answer(
@@ -81,7 +89,7 @@ public final class ClusterCommands {
 
     @Command(
             name = "token",
-            description = "Create a token with which one node can join, and print the command")
+            description = "Create a token with which one server can join, and print the command")
     int token() {
         Cluster.JoinToken created = session.node().cluster().createToken();
         String url = session.node().address().url().toString();
@@ -207,7 +215,7 @@ public final class ClusterCommands {
 
     @Command(name = "transfer", description = "Make another member the leader")
     int transfer(
-            @Parameters(paramLabel = "NODE", description = "Its id or address") String node,
+            @Parameters(paramLabel = "MEMBER", description = "Its id or address") String node,
             @Option(
                             names = "--group",
                             paramLabel = "N",
@@ -223,9 +231,9 @@ public final class ClusterCommands {
             name = "remove",
             description = {
                 "Remove a member permanently",
-                "Its data folder cannot be used again. The others keep all data."
+                "Its data directory cannot be used again. The others keep all data."
             })
-    int remove(@Parameters(paramLabel = "NODE", description = "Its id or address") String node) {
+    int remove(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
         return session.answer(
                 session.node().cluster().remove(id(node)),
                 shown -> session.table(table(shown), ""));

@@ -1,0 +1,120 @@
+package dev.hedgerow.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hedgerow.cli.agent.McpCommand;
+import dev.hedgerow.cli.admin.BackupCommands;
+import dev.hedgerow.cli.command.BranchCommands;
+import dev.hedgerow.cli.command.CheckCommands;
+import dev.hedgerow.cli.admin.ClusterCommands;
+import dev.hedgerow.cli.command.CompletionCommands;
+import dev.hedgerow.cli.command.DoctorCommands;
+import dev.hedgerow.cli.command.FreshnessCommands;
+import dev.hedgerow.cli.command.GraphCommands;
+import dev.hedgerow.cli.command.HelpCommands;
+import dev.hedgerow.cli.command.HistoryCommands;
+import dev.hedgerow.cli.admin.InstanceCommands;
+import dev.hedgerow.cli.command.KeyCommands;
+import dev.hedgerow.cli.admin.LauncherCommands;
+import dev.hedgerow.cli.command.NodeCommands;
+import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.admin.PlacementCommands;
+import dev.hedgerow.cli.command.QueryCommands;
+import dev.hedgerow.cli.command.ReleaseCommands;
+import dev.hedgerow.cli.command.ReviewCommands;
+import dev.hedgerow.cli.command.RowCommands;
+import dev.hedgerow.cli.command.SchemaCommands;
+import dev.hedgerow.cli.command.TableCommands;
+import dev.hedgerow.cli.command.TokenCommands;
+import dev.hedgerow.cli.command.UseCommands;
+import dev.hedgerow.cli.admin.VolumeCommands;
+import dev.hedgerow.cli.demo.DemoCommand;
+import dev.hedgerow.cli.imports.ImportCommand;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.HelpLayout;
+import dev.hedgerow.cli.session.Options;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.SubcommandBinder;
+import dev.hedgerow.cli.terminal.Terminal;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine;
+
+/**
+ * Builds picocli's model of the commands. Picocli reads annotations by reflection, which would
+ * dominate the CPU time of a short command, so a run builds only the command that it names.
+ */
+final class CommandTree {
+    private static final int DEFAULT_WIDTH = 100;
+
+    private CommandTree() {}
+
+    /** The smallest model that can execute the arguments. */
+    static CommandLine forArguments(Options options, Session session, List<String> arguments) {
+        return build(options, session, needed(arguments));
+    }
+
+    private static List<String> needed(List<String> arguments) {
+        if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-V"))) {
+            return List.of();
+        }
+        List<String> all = HelpLayout.commandNames();
+        // Help, completion and the suggestions for a misspelt name need every command. So does a
+        // leading option, whose value could look like a command.
+        String first = arguments.isEmpty() ? "help" : arguments.getFirst();
+        boolean single = all.contains(first) && !List.of("help", "completion").contains(first);
+        return single ? List.of(first) : all;
+    }
+
+    private static CommandLine build(Options options, Session session, List<String> names) {
+        Terminal terminal = session.terminal();
+        CommandLine root = new CommandLine(options);
+        var binder = new SubcommandBinder(session.current());
+        for (String name : names) {
+            binder.add(root, name, holder(name, options, session, root));
+        }
+        root.registerConverter(GraphAddress.class, GraphAddress::parse);
+        root.setCaseInsensitiveEnumValuesAllowed(true);
+        root.setUsageHelpWidth(terminal.live() ? terminal.outWidth() : DEFAULT_WIDTH);
+        root.setOut(new PrintWriter(terminal.out(), true, UTF_8));
+        root.setErr(new PrintWriter(terminal.err(), true, UTF_8));
+        HelpLayout.install(root);
+        return root;
+    }
+
+    /** The object whose annotated methods implement a top-level command. */
+    private static Object holder(String name, Options options, Session session, CommandLine root) {
+        return switch (name) {
+            case "backup" -> new BackupCommands(session);
+            case "branch" -> new BranchCommands(session);
+            case "check" -> new CheckCommands(session);
+            case "cluster" -> new ClusterCommands(session);
+            case "completion" -> new CompletionCommands(session, root);
+            case "config", "up" -> new LauncherCommands();
+            case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
+            case "diff", "export", "load", "log", "mutate", "node", "update" ->
+                    new RowCommands(session);
+            case "doctor" -> new DoctorCommands(session);
+            case "find", "queries", "query", "shell" -> new QueryCommands(session);
+            case "freshness", "warm" -> new FreshnessCommands(session);
+            case "graph" -> new GraphCommands(session);
+            case "help" -> new HelpCommands(session, root);
+            case "history" -> new HistoryCommands(session);
+            case "import" -> new ImportCommand(session);
+            case "instance" -> new InstanceCommands(session);
+            case "key" -> new KeyCommands(session);
+            case "mcp" -> new McpCommand(session);
+            case "operation" -> new OperationCommands(session);
+            case "placement" -> new PlacementCommands(session);
+            case "release" -> new ReleaseCommands(session);
+            case "review" -> new ReviewCommands(session);
+            case "schema" -> new SchemaCommands(session);
+            case "status", "version" -> new NodeCommands(session);
+            case "table" -> new TableCommands(session);
+            case "token" -> new TokenCommands(session);
+            case "use" -> new UseCommands(session);
+            case "volume" -> new VolumeCommands(session);
+            default -> throw new IllegalArgumentException("no class implements " + name);
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.ResultTable;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.Query;
+import dev.hedgerow.kernel.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code check add|list|run|delete}. */
+@Command(
+        name = "check",
+        description = {
+            "Add, list, run and delete the checks that a review must pass",
+            "A check is a Cypher query that must return no rows. It is versioned with its branch."
+        })
+public final class CheckCommands {
+    private static final String CHECK = "check";
+    private static final int ROWS_SHOWN = 5;
+
+    private final Session session;
+
+    public CheckCommands(Session session) {
+        this.session = session;
+    }
+
+    /** The outcome of a check, with the first rows that violate it. */
+    record Outcome(String name, boolean passed, QueryResult violations) {}
+
+    @Command(name = "add", description = "Add a check to a branch, or replace it")
+    int add(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "QUERY", description = "Returns the rows that violate it")
+                    String cypher,
+            @Option(
+                            names = "--watch",
+                            description = "Never fail; reviews show how the result changes")
+                    boolean watch) {
+        String kind = watch ? "watched" : CHECK;
+        return session.answer(
+                graph(address).saveQuery(address.branch(), name, kind, cypher),
+                saved -> printCommit("Saved", name, address, saved));
+    }
+
+    @Command(name = "list", description = "List the checks, and the watched and saved queries")
+    int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
+        GraphQuery.GraphQueries saved = graph(address).savedQueries(address.at());
+        Table table = Table.of("NAME", "KIND", "QUERY");
+        saved.queries().forEach(query -> table.row(query.name(), query.kind(), query.cypher()));
+        return session.answer(saved, _ -> session.table(table, "There are no checks."));
+    }
+
+    @Command(name = "run", description = "Run the checks; the exit code is 4 if one fails")
+    int run(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
+        GraphClient graph = graph(address);
+        GraphQuery.GraphQueries saved = graph.savedQueries(address.at());
+        var outcomes = new ArrayList<Outcome>();
+        for (GraphQuery check : saved.queries()) {
+            if (check.kind().equals(CHECK)) {
+                QueryResult result =
+                        graph.query(
+                                Query.of(check.cypher())
+                                        .with(check.parameters())
+                                        .at(saved.commit())
+                                        .atMost(ROWS_SHOWN));
+                outcomes.add(new Outcome(check.name(), result.rows().isEmpty(), result));
+            }
+        }
+        int shown = session.answer(outcomes, this::print);
+        boolean passed = outcomes.stream().allMatch(Outcome::passed);
+        return passed ? shown : Failure.CHECK_FAILED.kind().exitCode();
+    }
+
+    private void print(List<Outcome> outcomes) {
+        if (outcomes.isEmpty()) {
+            session.print("There are no checks.");
+        }
+        for (Outcome outcome : outcomes) {
+            session.print((outcome.passed() ? "passed  " : "FAILED  ") + outcome.name());
+            if (!outcome.passed()) {
+                ResultTable.table(outcome.violations(), ROWS_SHOWN).print(session.terminal(), "  ");
+                if (outcome.violations().truncated()) {
+                    session.print("  … and more");
+                }
+            }
+        }
+    }
+
+    @Command(name = "delete", description = "Delete a check from a branch")
+    int delete(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "NAME") String name) {
+        return session.answer(
+                graph(address).deleteQuery(address.branch(), name),
+                saved -> printCommit("Deleted", name, address, saved));
+    }
+
+    private void printCommit(
+            String verb, String name, GraphAddress address, GraphQuery.GraphQueries saved) {
+        session.print(
+                "%s %s: %s@%s at %s"
+                        .formatted(verb, name, saved.graph(), address.branch(), saved.commit()));
+    }
+
+    private GraphClient graph(GraphAddress address) {
+        return session.node().graph(address.graph());
+    }
+}

@@ -1,0 +1,129 @@
+package dev.hedgerow.cli.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * The layout of the help. The overview groups commands by subject and explains the global options;
+ * the help of a command shows only its own options.
+ */
+public final class HelpLayout {
+    /** Every top-level command: one that is missing here does not exist. */
+    public static final List<Section> SECTIONS =
+            List.of(
+                    new Section("Getting started", "demo up import status use help version"),
+                    new Section("Graphs and data", "graph schema load mutate update export"),
+                    new Section("Queries", "query shell find node queries warm"),
+                    new Section(
+                            "Versions", "branch review check release freshness log diff history"),
+                    new Section("Agents and access", "mcp token"),
+                    new Section("DynamoDB API", "table key"),
+                    new Section(
+                            "Servers",
+                            "doctor config backup cluster operation instance volume placement"),
+                    new Section("Shell", "completion"));
+
+    private static final String FIRST_STEPS =
+            """
+
+            Start with 'hedgerow demo', or with 'hedgerow up' and your own files:
+              hedgerow import shop customers.csv products.csv orders.csv
+              hedgerow query shop "MATCH (c:Customer) RETURN c LIMIT 5"
+
+            Address a graph as GRAPH, GRAPH@BRANCH, GRAPH@COMMIT or GRAPH@TIME. '.' is the current graph,
+            which 'hedgerow use' or HEDGEROW_GRAPH sets.
+            A server is a running Hedgerow process; messages and documents also call it a (cluster) node.
+            In this help, a node is always a vertex of a graph.
+
+            'hedgerow help COMMAND' explains a command. 'hedgerow help PAGE' prints a page of the documentation:
+            """;
+
+    /** A heading of the overview with its commands. */
+    public record Section(String title, List<String> commands) {
+        Section(String title, String commands) {
+            this(title, List.of(commands.split(" ", -1)));
+        }
+    }
+
+    private HelpLayout() {}
+
+    /** The top-level commands in the order of the overview. */
+    public static List<String> commandNames() {
+        var names = new ArrayList<String>();
+        for (Section section : SECTIONS) {
+            names.addAll(section.commands());
+        }
+        return names;
+    }
+
+    /** Applies the layout to the root and to the subcommands that it has now. */
+    public static void install(CommandLine root) {
+        var sections = root.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::overview);
+        root.getSubcommands().values().forEach(HelpLayout::installBelowRoot);
+    }
+
+    private static void installBelowRoot(CommandLine command) {
+        var sections = command.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, HelpLayout::synopsis);
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                help -> help.optionListExcludingGroups(ownOptions(help.commandSpec())));
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_FOOTER,
+                help ->
+                        help.footer()
+                                + "%nGlobal options, such as --url: see 'hedgerow help'.%n"
+                                        .formatted());
+        command.getSubcommands().values().forEach(HelpLayout::installBelowRoot);
+    }
+
+    private static List<OptionSpec> ownOptions(CommandSpec command) {
+        return command.options().stream()
+                .filter(option -> !option.inherited() && !option.usageHelp())
+                .toList();
+    }
+
+    private static String synopsis(Help help) {
+        CommandSpec command = help.commandSpec();
+        var words = new ArrayList<>(List.of(command.qualifiedName()));
+        for (var parameter : command.positionalParameters()) {
+            String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
+            words.add(parameter.arity().min() == 0 ? "[" + label + "]" : label);
+        }
+        List<OptionSpec> options = ownOptions(command);
+        options.stream()
+                .filter(OptionSpec::required)
+                .forEach(option -> words.add(option.longestName() + "=" + option.paramLabel()));
+        if (options.stream().anyMatch(Predicate.not(OptionSpec::required))) {
+            words.add("[OPTIONS]");
+        }
+        if (!command.subcommands().isEmpty()) {
+            words.add("COMMAND");
+        }
+        return String.join(" ", words) + System.lineSeparator();
+    }
+
+    private static String overview(Help help) {
+        var text = new StringBuilder();
+        for (Section section : SECTIONS) {
+            text.append("%n%s:%n".formatted(section.title()));
+            for (String name : section.commands()) {
+                CommandLine command =
+                        Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
+                String summary = command.getCommandSpec().usageMessage().description()[0];
+                text.append("  %-12s %s%n".formatted(name, summary));
+            }
+        }
+        text.append(FIRST_STEPS);
+        String pages = String.join(" ", HelpPages.names());
+        return text.append(pages.replaceAll("(.{1,90})( |$)", "  $1\n")).toString();
+    }
+}
