@@ -14,8 +14,8 @@ const ROOT = join(import.meta.dirname, "../..");
 const HEDGEROW = join(ROOT, "dist/target/hedgerow/bin/hedgerow");
 const QUERY = `// The busiest routes of 2008
 MATCH (a:Airport)-[r:Route]->(b:Airport)
-WHERE r.flights > 4500 AND a.iata < b.iata AND a.state <> 'HI'
-RETURN a, r, b`;
+WHERE r.flights > 7000 AND a.iata < b.iata AND a.state <> 'HI'
+RETURN a, r, b, r.flights AS flights ORDER BY flights DESC`;
 
 const data = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
 const server = spawn(HEDGEROW, ["up", "--port", "0", "--data", data], { stdio: ["ignore", "pipe", "inherit"] });
@@ -54,7 +54,7 @@ function prepare() {
 }
 
 async function photograph(browser, link, review) {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 860 }, colorScheme: "dark" });
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: "dark" });
     const open = (path) => page.goto(new URL(path, link).href);
     const save = (name) => page.screenshot({ path: join(ROOT, "docs/images", name) });
     page.setDefaultTimeout(60_000);
@@ -68,7 +68,7 @@ async function photograph(browser, link, review) {
     await page.waitForTimeout(8_000);
     await save("console.png");
 
-    await page.setViewportSize({ width: 1440, height: 720 });
+    await page.setViewportSize({ width: 1440, height: 540 });
     await open(`/g/flights/reviews/${review}`);
     await page.getByText("1 check failed").waitFor();
     await page.getByText("Allentown-Bethlehem").first().waitFor();

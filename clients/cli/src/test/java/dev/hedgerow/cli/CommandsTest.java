@@ -269,7 +269,7 @@ class CommandsTest {
                 .contains("pinned release, 2 commits behind", "hedgerow release promote flights")
                 .contains("vo_2 is lost")
                 .contains("the command is development, the node 9")
-                .contains("100 MB of 100 GB free, 1 of 50 graphs", "make room")
+                .contains("100 MB of 100 GB free, 1 of 50 graphs", "free disk space")
                 .contains("admin, to administer all graphs");
     }
 
