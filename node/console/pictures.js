@@ -14,7 +14,7 @@ const ROOT = join(import.meta.dirname, "../..");
 const HEDGEROW = join(ROOT, "dist/target/hedgerow/bin/hedgerow");
 const QUERY = `// The busiest routes of 2008
 MATCH (a:Airport)-[r:Route]->(b:Airport)
-WHERE r.flights > 7000 AND a.iata < b.iata AND a.state <> 'HI'
+WHERE r.flights > 8000 AND a.iata < b.iata AND a.state <> 'HI'
 RETURN a, r, b, r.flights AS flights ORDER BY flights DESC`;
 
 const data = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
@@ -54,7 +54,7 @@ function prepare() {
 }
 
 async function photograph(browser, link, review) {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: "dark" });
+    const page = await browser.newPage({ viewport: { width: 1440, height: 820 }, colorScheme: "dark" });
     const open = (path) => page.goto(new URL(path, link).href);
     const save = (name) => page.screenshot({ path: join(ROOT, "docs/images", name) });
     page.setDefaultTimeout(60_000);

@@ -199,7 +199,7 @@ class Transport:
             return UnavailableError(
                 f"The certificate of {url} is not trusted ({error})",
                 code="unavailable",
-                fix="name the file of its authority with ca or HEDGEROW_CA",
+                fix="name its CA certificate with ca or HEDGEROW_CA",
                 key=call.key,
             )
         if not arrived:

@@ -45,7 +45,7 @@ public final class ValueParser {
         return switch (read(property.type(), raw)) {
             case ParseResult.Good(Object value) -> new Values.Typed(value);
             case ParseResult.Mismatch(String expected, String fix) ->
-                    refused(place, "%s: expected %s, got %s".formatted(property.name(), expected, ValuePreview.of(raw)), fix);
+                    refused(place, "%s: expected %s, got %s".formatted(property.name(), expected, ValuePreview.of(raw)), fix.isEmpty() ? "the type is " + typeName(property.type()) : fix);
             case ParseResult.Bad(String problem, String fix) ->
                     refused(
                             place,

@@ -79,7 +79,7 @@ class TypedValuesTest {
     void wholeNumbersAreNeitherTextsNorTruthValues() {
         assertThat(refusal("String", 5L))
                 .isEqualTo("here: p: expected a string, got 5 (write it in quotes)");
-        assertThat(refusal("Bool", 1L)).contains("write true or false");
+        assertThat(refusal("Bool", 1L)).contains("expected true or false");
         assertThat(refusal("I32", true)).contains("expected an integer");
         assertThat(refusal("I32", List.of(1L))).contains("expected an integer", "got a list of 1");
         assertThat(refusal("I32", null)).isEqualTo("here: p is null (it needs a value)");

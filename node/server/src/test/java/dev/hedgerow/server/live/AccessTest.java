@@ -76,7 +76,7 @@ class AccessTest {
             body.put("on", branch);
             var refused = server.ask(none, "POST", "/v1/graphs/towns/mutate", body);
             assertThat(refused.code()).as(branch).isEqualTo("forbidden");
-            assertThat(refused.text("detail")).contains("writes to no branch");
+            assertThat(refused.text("detail")).contains("restricted to reading");
         }
         assertThat(server.ask(none, "GET", "/v1/graphs/towns", null).status()).isEqualTo(200);
     }

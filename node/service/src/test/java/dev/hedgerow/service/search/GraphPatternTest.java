@@ -3,10 +3,10 @@ package dev.hedgerow.service.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.Graphs.CatalogEntry;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.store.MemoryDisk;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.testsupport.TestStores;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,10 @@
+package dev.hedgerow.disk;
+
+import dev.hedgerow.kernel.KeyedBytes;
+import java.util.Iterator;
+
+/** A sorted run, which can be read once. Closing it releases its space. */
+public interface SortedRun extends Iterator<KeyedBytes>, AutoCloseable {
+    @Override
+    void close();
+}
