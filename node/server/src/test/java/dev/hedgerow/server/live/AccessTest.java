@@ -251,7 +251,7 @@ class AccessTest {
         }
         var more = server.ask(one, "POST", branches, Map.of("name", "more"));
         assertThat(more.code()).isEqualTo("limit_exceeded");
-        assertThat(more.text("detail")).contains("one has made 4 branches");
+        assertThat(more.text("detail")).contains("one has created 4 branches");
         assertThat(server.post(branches, Map.of("name", "last")).status()).isEqualTo(201);
         assertThat(server.post(branches, Map.of("name", "more")).text("detail"))
                 .contains("The graph has 6 branches");
