@@ -67,7 +67,6 @@ class AllocateTest {
                 new FleetFailpoints(at(step, once), Failpoints.none(), Failpoints.none()));
     }
 
-
     @Test
     void placedGraphIsLocatedWithItsRoute() {
         AllocateRequest request = testFleet.request(TestFleet.SMALL);

@@ -79,5 +79,4 @@ class ListsTest {
                     fixture.kill(runner);
                 });
     }
-
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.api;
 
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,15 +17,20 @@ public record Cluster(String id, List<Member> members) {
      *     and does not vote
      * @param silentMillis the time since its last answer to the leader
      */
-    public record Member(String node, String address, String role, Optional<Long> silentMillis) {}
+    public record Member(
+            String node,
+            String address,
+            @Constraint(oneOf = {"leader", "voter", "learner"}) String role,
+            Optional<Long> silentMillis) {}
 
     /**
      * What a member stores.
      *
-     * @param at the timestamp at which it was read, as the id of a commit
-     * @param rows of all graphs, tables and registries
+     * @param at the timestamp at which the member was read
+     * @param rows rows of all graphs, tables and registries
      * @param crc CRC-32C of all rows, in hexadecimal digits
      */
+    @SchemaName("MemberChecksum")
     public record Checksum(String node, String at, long rows, String crc) {}
 
     /** A token with which one node can join. */
@@ -35,9 +42,10 @@ public record Cluster(String id, List<Member> members) {
     /**
      * An interval of keys.
      *
-     * @param from its first key
-     * @param to the first key after it
-     * @param generation the id of the commit that gave it to the group; empty if it has never moved
+     * @param from the first key
+     * @param to the first key after the range
+     * @param group the Raft group that owns the range
+     * @param generation the commit that gave it to this group
      * @param content what was moved, for example {@code graph shop}
      */
     public record Range(
@@ -48,15 +56,16 @@ public record Cluster(String id, List<Member> members) {
             Optional<String> content) {}
 
     /**
-     * A request to give a graph, a table or a range to a group.
+     * A request to give a graph, a table or a range to a group. It has exactly one of the three.
      *
-     * @param group an existing group, or the next number
+     * @param group an existing group, or the next number for a new one
      * @param segment only these items of the table, as in a parallel scan: {@code 0/2} is the first
      *     half
      * @param range the first key of a range
      */
+    @SchemaName("MoveRange")
     public record Move(
-            int group,
+            @Constraint(min = 0, max = 7) int group,
             Optional<String> graph,
             Optional<String> table,
             Optional<String> segment,
@@ -88,12 +97,16 @@ public record Cluster(String id, List<Member> members) {
      *
      * @param role as in {@link Member}
      * @param behind the committed log entries that it has not applied
-     * @param bytes the approximate size of the member's storage, which all groups share
+     * @param bytes the approximate size of the member's storage for all groups
      */
     public record Replica(
             String node,
             String address,
-            String role,
+            @Constraint(oneOf = {"leader", "voter", "learner"}) String role,
             Optional<Long> behind,
             Optional<Long> bytes) {}
+
+    /** A request to change the leader. */
+    public record ChangeLeader(
+            String node, @Constraint(min = 0, byDefault = "0") Optional<Integer> group) {}
 }

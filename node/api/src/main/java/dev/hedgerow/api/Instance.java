@@ -1,5 +1,7 @@
 package dev.hedgerow.api;
 
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +9,8 @@ import java.util.Optional;
 /** A running node. */
 public record Instance(
         String id,
-        String state,
+        @Constraint(oneOf = {"joining", "ready", "cordoned", "draining", "retired", "lost"})
+                String state,
         String address,
         String zone,
         String tier,
@@ -21,5 +24,6 @@ public record Instance(
     /**
      * A page of instances. {@code next} is the position of the next page, empty on the last one.
      */
+    @SchemaName("InstancePage")
     public record Page(List<Instance> instances, Optional<String> next) {}
 }

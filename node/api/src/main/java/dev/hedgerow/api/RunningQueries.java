@@ -13,9 +13,9 @@ public record RunningQueries(List<RunningQuery> queries) {
     /**
      * A query.
      *
-     * @param graph empty when it was deleted
-     * @param cypher the beginning of its text
-     * @param changes the branch that it changes; empty for a query that only reads
+     * @param graph absent when the graph was deleted
+     * @param cypher the first 1,000 characters
+     * @param changes the branch that the query changes; absent for a query that only reads
      */
     public record RunningQuery(
             String id,

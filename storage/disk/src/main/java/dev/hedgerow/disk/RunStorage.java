@@ -1,8 +1,5 @@
 package dev.hedgerow.disk;
 
-
-
-import dev.hedgerow.kernel.KeyedBytes;
 import java.util.Iterator;
 
 /** Temporary storage for sorted runs. */

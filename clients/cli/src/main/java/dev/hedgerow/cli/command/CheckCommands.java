@@ -7,7 +7,7 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.Query;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +68,10 @@ public final class CheckCommands {
             if (check.kind().equals(CHECK)) {
                 QueryResult result =
                         graph.query(
-                                Query.of(check.cypher())
-                                        .with(check.parameters())
+                                Query.builder(check.cypher())
+                                        .parameters(check.parameters())
                                         .at(saved.commit())
-                                        .atMost(ROWS_SHOWN));
+                                        .maxRows(ROWS_SHOWN).readOnly(true).build());
                 outcomes.add(new Outcome(check.name(), result.rows().isEmpty(), result));
             }
         }

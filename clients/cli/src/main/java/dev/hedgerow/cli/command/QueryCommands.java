@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.query.CypherShell;
 import dev.hedgerow.cli.query.QueryCancellation;
@@ -15,7 +16,6 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.Query;
 import dev.hedgerow.client.QueryRows;
 import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
@@ -96,11 +96,12 @@ public final class QueryCommands {
         var query =
                 new Query(
                         text,
-                        values(parameters),
+                        Optional.of(values(parameters)),
                         graphAddress.at(),
                         minCommit,
                         timeout.map(seconds -> (long) (seconds * 1000)),
                         streamed ? maxRows : maxRows.or(this::shown),
+                        Optional.empty(),
                         message,
                         merge,
                         Optional.of(new Ids(session.environment()).body()));
@@ -160,7 +161,8 @@ public final class QueryCommands {
                         history,
                         text -> {
                             var id = new Ids(session.environment()).body();
-                            Query query = Query.of(text).at(graphAddress.branch()).id(id);
+                            Query query =
+                                    Query.builder(text).at(graphAddress.branch()).id(id).build();
                             var _ = answer(graphAddress, query, ResultFormat.TABLE);
                             session.terminal().out().flush();
                         },
@@ -219,7 +221,7 @@ public final class QueryCommands {
         var requested =
                 new FindResult.FindRequest(
                         type,
-                        values(where),
+                        Optional.of(values(where)),
                         graphAddress.at(),
                         Optional.of(limit),
                         Optional.empty());

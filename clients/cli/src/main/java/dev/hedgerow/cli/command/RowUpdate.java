@@ -131,7 +131,7 @@ final class RowUpdate {
                         calls.find(
                                 new FindResult.FindRequest(
                                         type,
-                                        requested,
+                                        Optional.of(requested),
                                         Optional.of(at),
                                         Optional.of(PAGE),
                                         after));

@@ -2,13 +2,13 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.Token;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
-import dev.hedgerow.client.Tokens;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -52,9 +52,9 @@ final class AgentScript {
         String token =
                 person.tokens()
                         .create(
-                                new Tokens.CreateRequest(
+                                new Token.CreateToken(
                                         "agent",
-                                        "write",
+                                        Optional.of("write"),
                                         Optional.of(List.of(GRAPH)),
                                         Optional.of("agent/"),
                                         Optional.empty()))

@@ -1,7 +1,9 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Graph.CreateGraph;
+import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -30,12 +32,6 @@ final class GraphRoutes {
                 Route.delete("/v1/graphs/{graph}", this::delete),
                 Route.post("/v1/graphs/{graph}/rename", this::rename));
     }
-
-    /** The body of a request to create a graph. */
-    record CreateGraph(String name, String schema, Optional<String> file) {}
-
-    /** The new name of a graph. */
-    record Rename(String name) {}
 
     private Reply list(Call call) {
         Principal principal =
@@ -125,7 +121,7 @@ final class GraphRoutes {
         Principal principal =
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.WRITE, "rename a graph");
-        Rename body = call.body(Rename.class);
+        RenameGraph body = call.body(RenameGraph.class);
         return Reply.ok(
                 GraphViews.graph(
                         restContext

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.AccessKey.CreateKey;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -27,13 +28,6 @@ final class KeyRoutes {
                 Route.post("/v1/keys", this::create),
                 Route.delete("/v1/keys/{key}", this::revoke));
     }
-
-    /** The body of a request to create a key. */
-    record CreateKey(
-            String name,
-            Optional<List<String>> tables,
-            Optional<List<String>> actions,
-            Optional<Long> validSeconds) {}
 
     private KeyUseCases keys() {
         return restContext.useCases().keys();

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -28,14 +29,6 @@ final class TokenRoutes {
                 Route.get("/v1/tokens/self", this::self),
                 Route.delete("/v1/tokens/{token}", this::revoke));
     }
-
-    /** The body of a request to create a token. */
-    record CreateToken(
-            String name,
-            Optional<String> right,
-            Optional<List<String>> graphs,
-            Optional<String> branches,
-            Optional<Long> validSeconds) {}
 
     private TokenUseCases tokens() {
         return restContext.useCases().tokens();

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.session;
 
 import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -99,9 +100,6 @@ public final class BrowserSessions {
                 .map(text -> text.substring(start.length()))
                 .findFirst();
     }
-
-    /** The body of a request to sign in: one of both. */
-    record SignIn(Optional<String> code, Optional<String> token) {}
 
     private Reply begin(Call call) {
         call.allowQueryParameters().chargeTo(calls, "");

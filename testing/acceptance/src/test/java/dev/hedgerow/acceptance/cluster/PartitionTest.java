@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.Node;
-import dev.hedgerow.client.Row;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -198,7 +198,7 @@ final class PartitionTest {
         write(any(2).graph("majorities"), 3);
         for (PackagedNode node : cluster.nodes()) {
             assertThat(node.client(PATIENCE).node().ready().checks())
-                    .extracting(Node.Check::name)
+                    .extracting(NodeStatus.Check::name)
                     .contains("cluster");
         }
     }
