@@ -56,7 +56,9 @@ final class CommandReferenceTest {
             for (String name : section.commands()) {
                 CommandLine command = Objects.requireNonNull(root.getSubcommands().get(name));
                 page.append("\n### ").append(name).append("\n\n").append(usage(command));
-                command.getSubcommands().values().forEach(verb -> page.append('\n').append(usage(verb)));
+                command.getSubcommands()
+                        .values()
+                        .forEach(verb -> page.append('\n').append(usage(verb)));
             }
         }
         page.append(

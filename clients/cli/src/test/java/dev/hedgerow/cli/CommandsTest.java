@@ -325,7 +325,8 @@ class CommandsTest {
 
     @Test
     void schemaIsAppliedWithoutATerminalOnlyWithYes() throws IOException {
-        String schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }").toString();
+        String schema =
+                Files.writeString(home.resolve("shop.pg"), "node A { a: String }").toString();
         node.answers(
                 """
                 {"graph": "g", "branch": "main", "version": 1, "result": 2, "steps": ["add A"], "refusals": []}\
@@ -468,7 +469,8 @@ class CommandsTest {
         String data = home.resolve("data").toString();
 
         assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
-        assertThat(err()).contains("No node runs on the data directory " + data, "hedgerow up --data");
+        assertThat(err())
+                .contains("No node runs on the data directory " + data, "hedgerow up --data");
     }
 
     @Test

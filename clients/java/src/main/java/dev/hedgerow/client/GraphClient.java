@@ -101,7 +101,9 @@ public final class GraphClient {
      */
     public GraphQuery.GraphQueries saveQuery(
             String branch, String name, String kind, String cypher) {
-        var body = new GraphQuery.SaveGraphQuery(cypher, Optional.empty(), Optional.of(kind), Optional.empty());
+        var body =
+                new GraphQuery.SaveGraphQuery(
+                        cypher, Optional.empty(), Optional.of(kind), Optional.empty());
         return transport.put(queryPath(branch, name), body, GraphQuery.GraphQueries.class);
     }
 

@@ -180,12 +180,7 @@ public final class Main {
         Start it with: hedgerow up --data %s
         At its first start the node writes a new administrator's token.%s\
         """
-                .formatted(
-                        backup.bytes(),
-                        backup.stamp().instant(),
-                        data,
-                        data,
-                        warning(source));
+                .formatted(backup.bytes(), backup.stamp().instant(), data, data, warning(source));
     }
 
     /** A warning about a backup that other users can read. */

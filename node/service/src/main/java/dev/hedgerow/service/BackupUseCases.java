@@ -89,6 +89,7 @@ public final class BackupUseCases {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%s' is not an absolute path of a directory on the node's machine".formatted(folder));
+                "'%s' is not an absolute path of a directory on the node's machine"
+                        .formatted(folder));
     }
 }

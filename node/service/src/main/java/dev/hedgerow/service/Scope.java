@@ -41,9 +41,13 @@ public record Scope(Optional<NavigableSet<GraphId>> graphs, Optional<String> bra
     /** What a scope that is not {@link #isWhole whole} allows, to follow "restricted to". */
     public String restriction() {
         var limits = new ArrayList<String>();
-        graphs.ifPresent(some -> limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
+        graphs.ifPresent(
+                some -> limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
         branches.ifPresent(prefix ->
-                limits.add(prefix.isEmpty() ? "reading" : "branches that begin with '" + prefix + "'"));
+                limits.add(
+                        prefix.isEmpty()
+                                ? "reading"
+                                : "branches that begin with '" + prefix + "'"));
         return String.join(" and to ", limits);
     }
 

@@ -20,9 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the sizes of the entry pages, and the links of all Markdown files. */
 final class DocumentsTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\n]*`");
-    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
+    private static final Pattern RELATIVE_LINK =
+            Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern NOT_OURS = Pattern.compile("target|node_modules|vendor|\\.(?!github).+");
+    private static final Pattern NOT_OURS =
+            Pattern.compile("target|node_modules|vendor|\\.(?!github).+");
 
     @Test
     void readmeHasAtMost900Words() throws IOException {
@@ -92,8 +94,12 @@ final class DocumentsTest {
                 root,
                 new SimpleFileVisitor<>() {
                     @Override
-                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                        boolean skipped = !directory.equals(root) && NOT_OURS.matcher(String.valueOf(directory.getFileName())).matches();
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes attributes) {
+                        boolean skipped =
+                                !directory.equals(root)
+                                        && NOT_OURS.matcher(String.valueOf(directory.getFileName()))
+                                                .matches();
                         return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                     }
 

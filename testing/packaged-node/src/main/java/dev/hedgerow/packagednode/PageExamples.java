@@ -67,7 +67,9 @@ public final class PageExamples {
             } else if (last != null && isOpen(last.command())) {
                 last = new Example(last.line(), last.command() + "\n" + line, "");
                 examples.set(examples.size() - 1, last);
-            } else if (console ? line.startsWith("$ ") : language.equals("bash") && COMMAND.matcher(line).matches()) {
+            } else if (console
+                    ? line.startsWith("$ ")
+                    : language.equals("bash") && COMMAND.matcher(line).matches()) {
                 last = new Example(number, line.substring(console ? 2 : 0), "");
                 examples.add(last);
             } else if (console && last != null) {

@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code cluster status|nodes|token|verify|ranges|move|transfer|remove}. */
-@Command(
-        name = "cluster",
-        description = "Create a cluster, and show and change its members")
+@Command(name = "cluster", description = "Create a cluster, and show and change its members")
 public final class ClusterCommands {
     private final Session session;
 
@@ -70,7 +68,12 @@ public final class ClusterCommands {
         return table;
     }
 
-    @Command(name = "init", description = {"Make a stopped server the first member of a new cluster", "--data DIR names its data directory, whose data becomes that of the cluster."})
+    @Command(
+            name = "init",
+            description = {
+                "Make a stopped server the first member of a new cluster",
+                "--data DIR names its data directory, whose data becomes that of the cluster."
+            })
     int init(
             @Option(
                             names = "--cluster-address",

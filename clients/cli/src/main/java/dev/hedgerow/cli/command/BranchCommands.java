@@ -65,7 +65,7 @@ public final class BranchCommands {
                     branch.parent().orElse(""),
                     branch.forkedAt().orElse(""),
                     TextFormat.moment(branch.createdAt()),
- branch.isProtected() ? "yes" : "");
+                    branch.isProtected() ? "yes" : "");
         }
         return session.answer(branches, b -> session.table(table, "There are no branches."));
     }

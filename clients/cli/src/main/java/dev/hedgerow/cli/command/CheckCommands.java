@@ -1,13 +1,13 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,9 @@ public final class CheckCommands {
                                 Query.builder(check.cypher())
                                         .parameters(check.parameters())
                                         .at(saved.commit())
-                                        .maxRows(ROWS_SHOWN).readOnly(true).build());
+                                        .maxRows(ROWS_SHOWN)
+                                        .readOnly(true)
+                                        .build());
                 outcomes.add(new Outcome(check.name(), result.rows().isEmpty(), result));
             }
         }

@@ -95,7 +95,8 @@ public final class OperationCommands {
     /** The result of an operation that migrated many graphs. */
     private static Optional<Schema.Report> report(Operation operation) {
         return operation.kind().equals("apply-schema-to-graphs") && operation.output() != null
-                ? Optional.of(JsonOutput.MAPPER.convertValue(operation.output(), Schema.Report.class))
+                ? Optional.of(
+                        JsonOutput.MAPPER.convertValue(operation.output(), Schema.Report.class))
                 : Optional.empty();
     }
 

@@ -12,7 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code review open|list|show|return|merge|undo|close}. */
-@Command(name = "review", description = "Open, inspect and merge reviews (requests to merge a branch)")
+@Command(
+        name = "review",
+        description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands {
     private final Session session;
 
@@ -70,7 +72,9 @@ public final class ReviewCommands {
         return session.answer(reviews, _ -> session.table(table, "There are no open reviews."));
     }
 
-    @Command(name = "show", description = "Show a review with its changes, conflicts and failed checks")
+    @Command(
+            name = "show",
+            description = "Show a review with its changes, conflicts and failed checks")
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id) {

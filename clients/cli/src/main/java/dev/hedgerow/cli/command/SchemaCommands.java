@@ -51,7 +51,10 @@ public final class SchemaCommands {
                     GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
                     Optional<Path> file,
-            @Option(names = "--schema", paramLabel = "FILE.pg", description = "Alternative to the argument")
+            @Option(
+                            names = "--schema",
+                            paramLabel = "FILE.pg",
+                            description = "Alternative to the argument")
                     Optional<Path> option)
             throws IOException {
         Path schema = InputFiles.schema(file, option);
@@ -72,7 +75,10 @@ public final class SchemaCommands {
                     GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
                     Optional<Path> file,
-            @Option(names = "--schema", paramLabel = "FILE.pg", description = "Alternative to the argument")
+            @Option(
+                            names = "--schema",
+                            paramLabel = "FILE.pg",
+                            description = "Alternative to the argument")
                     Optional<Path> option,
             @Option(names = "--yes", description = "Do not show the plan and ask first")
                     boolean yes,
@@ -90,8 +96,7 @@ public final class SchemaCommands {
             return false;
         }
         if (!graphAddress.branch().equals(GraphAddress.MAIN)) {
-            throw UsageErrors.of(
-                    "A pattern of graphs selects their main branches: leave out '@'");
+            throw UsageErrors.of("A pattern of graphs selects their main branches: leave out '@'");
         }
         return true;
     }
@@ -202,7 +207,8 @@ public final class SchemaCommands {
         return report.failed() == 0;
     }
 
-    private int apply(GraphAddress graphAddress, Path file, boolean yes, boolean noWait) throws IOException {
+    private int apply(GraphAddress graphAddress, Path file, boolean yes, boolean noWait)
+            throws IOException {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Optional<Integer> confirmed = Optional.empty();
         if (!yes) {
@@ -229,11 +235,13 @@ public final class SchemaCommands {
         return !steps.isEmpty() && refusals.isEmpty();
     }
 
-    private static Schema.ChangeSchema wanted(GraphAddress graphAddress, Path file, Optional<Integer> ifVersion)
-            throws IOException {
+    private static Schema.ChangeSchema wanted(
+            GraphAddress graphAddress, Path file, Optional<Integer> ifVersion) throws IOException {
         return new Schema.ChangeSchema(
                 InputFiles.text(file),
-Optional.of(graphAddress.branch()), Optional.of(file.getFileName().toString()), ifVersion);
+                Optional.of(graphAddress.branch()),
+                Optional.of(file.getFileName().toString()),
+                ifVersion);
     }
 
     private void print(Schema.Plan plan) {

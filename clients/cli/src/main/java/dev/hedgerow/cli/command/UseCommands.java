@@ -18,9 +18,7 @@ public final class UseCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "use",
-            description = "Set or show the current graph, which '.' refers to")
+    @Command(name = "use", description = "Set or show the current graph, which '.' refers to")
     int use(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", arity = "0..1")
                     Optional<GraphAddress> requested,

@@ -29,11 +29,17 @@ public final class DemoCommand {
         this.options = options;
     }
 
-    @Command(name = "demo", description = {
- "Start a server, tour it with real data, and link to its console",
- "The server keeps running if the output is a terminal. Otherwise it is stopped, and its data is deleted unless --data names the directory."})
+    @Command(
+            name = "demo",
+            description = {
+                "Start a server, tour it with real data, and link to its console",
+                "The server keeps running if the output is a terminal. Otherwise it is stopped, and its data is deleted unless --data names the directory."
+            })
     int demo(
-            @Option(names = "--exit", description = "Stop the server at the end, also in a terminal") boolean exit,
+            @Option(
+                            names = "--exit",
+                            description = "Stop the server at the end, also in a terminal")
+                    boolean exit,
             @Option(
                             names = "--port",
                             paramLabel = "PORT",
@@ -63,7 +69,8 @@ public final class DemoCommand {
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
         Path launcher = home.resolve("bin/hedgerow");
         // the log is written next to the data directory
- Path data = options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
+        Path data =
+                options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
         DemoNodes nodes =
                 count == 1
                         ? new SingleNode(demoOutput, launcher, data, port, environment)
@@ -92,7 +99,8 @@ public final class DemoCommand {
         if (options.data.isEmpty()) {
             DurableFiles.delete(folder);
         }
-        demoOutput.line("The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
+        demoOutput.line(
+                "The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
         return 0;
     }
 
@@ -116,7 +124,8 @@ public final class DemoCommand {
             if (content.findAny().isPresent()) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "%s is not empty: the demo needs a new or empty directory".formatted(folder));
+                        "%s is not empty: the demo needs a new or empty directory"
+                                .formatted(folder));
             }
         }
         return folder;

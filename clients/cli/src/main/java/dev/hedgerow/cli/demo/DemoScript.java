@@ -51,9 +51,9 @@ final class DemoScript {
         demoOutput.step("Load airports and routes as one commit", this::load);
         demoOutput.step("Query it with Cypher", this::ask);
         nodes.playHalfway(GRAPH);
+        demoOutput.step("Change it on a branch, preview the merge, and merge", this::branch);
         demoOutput.step(
-                "Change it on a branch, preview the merge, and merge", this::branch);
-        demoOutput.step("Pin a release for readers, then promote the next one under load", this::release);
+                "Pin a release for readers, then promote the next one under load", this::release);
         nodes.playLast(GRAPH);
         demoOutput.end();
     }

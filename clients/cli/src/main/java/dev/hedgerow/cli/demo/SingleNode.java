@@ -48,8 +48,7 @@ final class SingleNode implements DemoNodes {
         process.kill();
         long begun = demoOutput.now();
         HedgerowClient node = process.startReady(DemoNodes.PATIENCE);
-        demoOutput.line(
-                "up again in %s".formatted(demoOutput.since(begun)));
+        demoOutput.line("up again in %s".formatted(demoOutput.since(begun)));
         Graph after = node.graph(name).show();
         Table table = Table.of("", "HEAD", "CONTENT");
         table.row("before", before.commit(), CellFormat.totals(before.counts()));

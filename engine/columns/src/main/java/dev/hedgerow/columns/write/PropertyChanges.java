@@ -81,7 +81,8 @@ final class PropertyChanges {
         if (time && property.type() == ValueType.Scalar.STRING) {
             throw refused(
                     place,
-                    "%s: %s is not a string (%s)".formatted(property.name(), value, property.type()),
+                    "%s: %s is not a string (%s)"
+                            .formatted(property.name(), value, property.type()),
                     "convert it with toString()");
         }
         return switch (Values.typed(property, RawValues.of(value), place)) {

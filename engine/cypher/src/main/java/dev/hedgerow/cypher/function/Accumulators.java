@@ -21,17 +21,27 @@ import org.jspecify.annotations.Nullable;
 
 /** The accumulators of the aggregates. */
 public final class Accumulators {
-    static final List<Signature> SIGNATURES = List.of(
-new Signature("count(value: ANY): INTEGER", "The number of values. `count(*)` counts rows."),
-new Signature("sum(value: NUMBER): NUMBER", "The sum; exact for integers and decimals."),
-new Signature("avg(value: NUMBER): NUMBER", "The arithmetic mean."),
-new Signature("min(value: ANY): ANY", "The smallest value."),
-new Signature("max(value: ANY): ANY", "The largest value."),
-new Signature("collect(value: ANY): LIST", "The values as a list."),
-new Signature("stDev(value: NUMBER): FLOAT", "The sample standard deviation."),
-new Signature("stDevP(value: NUMBER): FLOAT", "The population standard deviation."),
-new Signature("percentileCont(value: NUMBER, fraction: FLOAT): FLOAT", "The percentile, interpolated linearly."),
-new Signature("percentileDisc(value: NUMBER, fraction: FLOAT): NUMBER", "The percentile, as one of the values."));
+    static final List<Signature> SIGNATURES =
+            List.of(
+                    new Signature(
+                            "count(value: ANY): INTEGER",
+                            "The number of values. `count(*)` counts rows."),
+                    new Signature(
+                            "sum(value: NUMBER): NUMBER",
+                            "The sum; exact for integers and decimals."),
+                    new Signature("avg(value: NUMBER): NUMBER", "The arithmetic mean."),
+                    new Signature("min(value: ANY): ANY", "The smallest value."),
+                    new Signature("max(value: ANY): ANY", "The largest value."),
+                    new Signature("collect(value: ANY): LIST", "The values as a list."),
+                    new Signature("stDev(value: NUMBER): FLOAT", "The sample standard deviation."),
+                    new Signature(
+                            "stDevP(value: NUMBER): FLOAT", "The population standard deviation."),
+                    new Signature(
+                            "percentileCont(value: NUMBER, fraction: FLOAT): FLOAT",
+                            "The percentile, interpolated linearly."),
+                    new Signature(
+                            "percentileDisc(value: NUMBER, fraction: FLOAT): NUMBER",
+                            "The percentile, as one of the values."));
 
     private Accumulators() {}
 

@@ -35,8 +35,16 @@ final class ConversionFunctions {
             String name,
             String type,
             Function<Object, @Nullable Object> conversion) {
-        registry.add(name + "(value: ANY): " + type, "Converts to " + type + "; null if parsing fails, an error for an unsupported type.", (_, a) -> apply(conversion, a[0]));
-        registry.add(name + "OrNull(value: ANY): " + type, "Like `" + name + "`, but null for an unsupported type.", (_, a) -> orNull(conversion, a[0]));
+        registry.add(
+                name + "(value: ANY): " + type,
+                "Converts to "
+                        + type
+                        + "; null if parsing fails, an error for an unsupported type.",
+                (_, a) -> apply(conversion, a[0]));
+        registry.add(
+                name + "OrNull(value: ANY): " + type,
+                "Like `" + name + "`, but null for an unsupported type.",
+                (_, a) -> orNull(conversion, a[0]));
         registry.add(
                 name + "List(list: LIST): LIST",
                 "Applies `" + name + "OrNull` to each element.",

@@ -16,16 +16,46 @@ final class EntityFunctions {
     private EntityFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
-        registry.add("elementId(element: NODE | RELATIONSHIP): STRING", "The id of a node or relationship.", (_, a) -> id(a[0]));
-        registry.add("labels(node: NODE): LIST", "The type of the node and its interfaces.", (_, a) -> labels(a[0]));
-        registry.add("type(relationship: RELATIONSHIP): STRING", "The type of the relationship.", (_, a) -> type(a[0]));
-        registry.add("keys(value: NODE | RELATIONSHIP | MAP): LIST", "The names of the properties.", (_, a) -> a[0] == null ? null : new ArrayList<>(Properties.all(a[0]).keySet()));
-        registry.add("properties(value: NODE | RELATIONSHIP | MAP): MAP", "The properties as a map.", (_, a) -> a[0] == null ? null : new LinkedHashMap<>(Properties.all(a[0])));
-        registry.add("startNode(relationship: RELATIONSHIP): NODE", "The source node.", (_, a) -> relationship("startNode", a[0]).source());
-        registry.add("endNode(relationship: RELATIONSHIP): NODE", "The target node.", (_, a) -> relationship("endNode", a[0]).target());
-        registry.add("nodes(path: PATH): LIST", "The nodes of the path.", (_, a) -> path("nodes", a[0]).nodes());
-        registry.add("relationships(path: PATH): LIST", "The relationships of the path.", (_, a) -> path("relationships", a[0]).relationships());
-        registry.add("length(path: PATH): INTEGER", "The number of relationships in the path.", (_, a) -> (long) path("length", a[0]).relationships().size());
+        registry.add(
+                "elementId(element: NODE | RELATIONSHIP): STRING",
+                "The id of a node or relationship.",
+                (_, a) -> id(a[0]));
+        registry.add(
+                "labels(node: NODE): LIST",
+                "The type of the node and its interfaces.",
+                (_, a) -> labels(a[0]));
+        registry.add(
+                "type(relationship: RELATIONSHIP): STRING",
+                "The type of the relationship.",
+                (_, a) -> type(a[0]));
+        registry.add(
+                "keys(value: NODE | RELATIONSHIP | MAP): LIST",
+                "The names of the properties.",
+                (_, a) -> a[0] == null ? null : new ArrayList<>(Properties.all(a[0]).keySet()));
+        registry.add(
+                "properties(value: NODE | RELATIONSHIP | MAP): MAP",
+                "The properties as a map.",
+                (_, a) -> a[0] == null ? null : new LinkedHashMap<>(Properties.all(a[0])));
+        registry.add(
+                "startNode(relationship: RELATIONSHIP): NODE",
+                "The source node.",
+                (_, a) -> relationship("startNode", a[0]).source());
+        registry.add(
+                "endNode(relationship: RELATIONSHIP): NODE",
+                "The target node.",
+                (_, a) -> relationship("endNode", a[0]).target());
+        registry.add(
+                "nodes(path: PATH): LIST",
+                "The nodes of the path.",
+                (_, a) -> path("nodes", a[0]).nodes());
+        registry.add(
+                "relationships(path: PATH): LIST",
+                "The relationships of the path.",
+                (_, a) -> path("relationships", a[0]).relationships());
+        registry.add(
+                "length(path: PATH): INTEGER",
+                "The number of relationships in the path.",
+                (_, a) -> (long) path("length", a[0]).relationships().size());
     }
 
     private static Object id(@Nullable Object value) {

@@ -17,13 +17,34 @@ final class ListFunctions {
     private ListFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
-        registry.add("size(value: LIST | STRING): INTEGER", "The number of elements or code points.", (_, a) -> size(a[0]));
-        registry.add("isEmpty(value: LIST | STRING | MAP): BOOLEAN", "Whether the value has no elements.", (_, a) -> isEmpty(a[0]));
-        registry.add("head(list: LIST): ANY", "The first element; null for an empty list.", (_, a) -> first(list("head", a[0])));
-        registry.add("last(list: LIST): ANY", "The last element; null for an empty list.", (_, a) -> first(list("last", a[0]).reversed()));
-        registry.add("tail(list: LIST): LIST", "All elements but the first.", (_, a) -> tail(list("tail", a[0])));
-        registry.add("reverse(value: LIST | STRING): LIST | STRING", "The value in reverse order.", (context, a) -> reverse(context, a[0]));
-        registry.add("range(first: INTEGER, last: INTEGER, step?: INTEGER): LIST", "The integers from first to last, inclusive.", (context, a) -> range(context, a));
+        registry.add(
+                "size(value: LIST | STRING): INTEGER",
+                "The number of elements or code points.",
+                (_, a) -> size(a[0]));
+        registry.add(
+                "isEmpty(value: LIST | STRING | MAP): BOOLEAN",
+                "Whether the value has no elements.",
+                (_, a) -> isEmpty(a[0]));
+        registry.add(
+                "head(list: LIST): ANY",
+                "The first element; null for an empty list.",
+                (_, a) -> first(list("head", a[0])));
+        registry.add(
+                "last(list: LIST): ANY",
+                "The last element; null for an empty list.",
+                (_, a) -> first(list("last", a[0]).reversed()));
+        registry.add(
+                "tail(list: LIST): LIST",
+                "All elements but the first.",
+                (_, a) -> tail(list("tail", a[0])));
+        registry.add(
+                "reverse(value: LIST | STRING): LIST | STRING",
+                "The value in reverse order.",
+                (context, a) -> reverse(context, a[0]));
+        registry.add(
+                "range(first: INTEGER, last: INTEGER, step?: INTEGER): LIST",
+                "The integers from first to last, inclusive.",
+                (context, a) -> range(context, a));
     }
 
     private static Object size(@Nullable Object value) {

@@ -21,12 +21,30 @@ final class NumberFunctions {
     static void register(FunctionLibrary.Registry registry) {
         registry.add("pi(): FLOAT", "The constant π.", (_, _) -> Math.PI);
         registry.add("e(): FLOAT", "Euler's number.", (_, _) -> Math.E);
-        registry.add("rand(): FLOAT", "A uniform random number in [0, 1).", (context, _) -> context.random().nextDouble());
-        registry.add("abs(x: NUMBER): NUMBER", "The absolute value.", (_, a) -> absolute(number("abs", a[0])));
-        registry.add("sign(x: NUMBER): INTEGER", "-1, 0 or 1.", (_, a) -> (long) Math.signum(real("sign", a[0])));
-        registry.add("isNaN(x: NUMBER): BOOLEAN", "Whether the number is NaN.", (_, a) -> Double.isNaN(real("isNaN", a[0])));
-        registry.add("round(x: NUMBER, places?: INTEGER, mode?: STRING): NUMBER", "Rounds to decimal places, ties towards positive infinity. Other modes: HALF_UP, HALF_EVEN, UP, DOWN, CEILING, FLOOR.", (_, a) -> round(a));
-        registry.add("atan2(y: NUMBER, x: NUMBER): FLOAT", "The angle of the point (x, y), in radians.", (_, a) -> Math.atan2(real("atan2", a[0]), real("atan2", a[1])));
+        registry.add(
+                "rand(): FLOAT",
+                "A uniform random number in [0, 1).",
+                (context, _) -> context.random().nextDouble());
+        registry.add(
+                "abs(x: NUMBER): NUMBER",
+                "The absolute value.",
+                (_, a) -> absolute(number("abs", a[0])));
+        registry.add(
+                "sign(x: NUMBER): INTEGER",
+                "-1, 0 or 1.",
+                (_, a) -> (long) Math.signum(real("sign", a[0])));
+        registry.add(
+                "isNaN(x: NUMBER): BOOLEAN",
+                "Whether the number is NaN.",
+                (_, a) -> Double.isNaN(real("isNaN", a[0])));
+        registry.add(
+                "round(x: NUMBER, places?: INTEGER, mode?: STRING): NUMBER",
+                "Rounds to decimal places, ties towards positive infinity. Other modes: HALF_UP, HALF_EVEN, UP, DOWN, CEILING, FLOOR.",
+                (_, a) -> round(a));
+        registry.add(
+                "atan2(y: NUMBER, x: NUMBER): FLOAT",
+                "The angle of the point (x, y), in radians.",
+                (_, a) -> Math.atan2(real("atan2", a[0]), real("atan2", a[1])));
         simple(registry, "ceil", "Rounds up.", Math::ceil);
         simple(registry, "floor", "Rounds down.", Math::floor);
         simple(registry, "sqrt", "The square root.", Math::sqrt);
@@ -37,7 +55,11 @@ final class NumberFunctions {
         simple(registry, "sin", "The sine of an angle in radians.", Math::sin);
         simple(registry, "cos", "The cosine of an angle in radians.", Math::cos);
         simple(registry, "tan", "The tangent of an angle in radians.", Math::tan);
-        simple(registry, "cot", "The cotangent of an angle in radians.", angle -> 1 / Math.tan(angle));
+        simple(
+                registry,
+                "cot",
+                "The cotangent of an angle in radians.",
+                angle -> 1 / Math.tan(angle));
         simple(registry, "asin", "The arcsine, in radians.", Math::asin);
         simple(registry, "acos", "The arccosine, in radians.", Math::acos);
         simple(registry, "atan", "The arctangent, in radians.", Math::atan);
@@ -46,12 +68,22 @@ final class NumberFunctions {
         simple(registry, "tanh", "The hyperbolic tangent.", Math::tanh);
         simple(registry, "degrees", "Converts radians to degrees.", Math::toDegrees);
         simple(registry, "radians", "Converts degrees to radians.", Math::toRadians);
-        simple(registry, "haversin", "Half the versine of an angle in radians.", angle -> (1 - Math.cos(angle)) / 2);
+        simple(
+                registry,
+                "haversin",
+                "Half the versine of an angle in radians.",
+                angle -> (1 - Math.cos(angle)) / 2);
     }
 
     private static void simple(
-            FunctionLibrary.Registry registry, String name, String description, DoubleUnaryOperator function) {
-        registry.add(name + "(x: NUMBER): FLOAT", description, (_, a) -> function.applyAsDouble(real(name, a[0])));
+            FunctionLibrary.Registry registry,
+            String name,
+            String description,
+            DoubleUnaryOperator function) {
+        registry.add(
+                name + "(x: NUMBER): FLOAT",
+                description,
+                (_, a) -> function.applyAsDouble(real(name, a[0])));
     }
 
     private static Object absolute(Number number) {

@@ -27,16 +27,28 @@ final class TemporalFunctions {
         constructors(registry, "time", "ZONED TIME", TemporalType.TIME);
         constructors(registry, "localdatetime", "LOCAL DATETIME", TemporalType.LOCAL_DATE_TIME);
         constructors(registry, "datetime", "ZONED DATETIME", TemporalType.DATE_TIME);
-        registry.add("timestamp(): INTEGER", "The time of the query, in milliseconds since 1970.", (context, _) -> context.now().toEpochMilli());
-        registry.add("datetime.fromEpoch(seconds: INTEGER, nanoseconds: INTEGER): ZONED DATETIME", "The instant of a Unix time, in UTC.", (_, a) ->
+        registry.add(
+                "timestamp(): INTEGER",
+                "The time of the query, in milliseconds since 1970.",
+                (context, _) -> context.now().toEpochMilli());
+        registry.add(
+                "datetime.fromEpoch(seconds: INTEGER, nanoseconds: INTEGER): ZONED DATETIME",
+                "The instant of a Unix time, in UTC.",
+                (_, a) ->
                         Instant.ofEpochSecond(
                                         integer("datetime.fromepoch", a[0]),
                                         integer("datetime.fromepoch", a[1]))
                                 .atZone(ZoneOffset.UTC));
-        registry.add("datetime.fromEpochMillis(milliseconds: INTEGER): ZONED DATETIME", "The instant of a Unix time, in UTC.", (_, a) ->
+        registry.add(
+                "datetime.fromEpochMillis(milliseconds: INTEGER): ZONED DATETIME",
+                "The instant of a Unix time, in UTC.",
+                (_, a) ->
                         Instant.ofEpochMilli(integer("datetime.fromepochmillis", a[0]))
                                 .atZone(ZoneOffset.UTC));
-        registry.add("duration(value: STRING | MAP): DURATION", "A duration from ISO 8601 or from components.", (_, a) -> duration(a[0]));
+        registry.add(
+                "duration(value: STRING | MAP): DURATION",
+                "A duration from ISO 8601 or from components.",
+                (_, a) -> duration(a[0]));
         between(registry, "duration.between", "months, days and seconds", Durations.Unit.ALL);
         between(registry, "duration.inMonths", "whole months", Durations.Unit.MONTHS);
         between(registry, "duration.inDays", "whole days", Durations.Unit.DAYS);

@@ -16,37 +16,76 @@ final class TextFunctions {
 
     static void register(FunctionLibrary.Registry registry) {
         for (String name : new String[] {"toUpper", "upper"}) {
-            registry.add(name + "(input: STRING): STRING", "The string in upper case.", (_, a) -> text("toUpper", a[0]).toUpperCase(Locale.ROOT));
+            registry.add(
+                    name + "(input: STRING): STRING",
+                    "The string in upper case.",
+                    (_, a) -> text("toUpper", a[0]).toUpperCase(Locale.ROOT));
         }
         for (String name : new String[] {"toLower", "lower"}) {
-            registry.add(name + "(input: STRING): STRING", "The string in lower case.", (_, a) -> text("toLower", a[0]).toLowerCase(Locale.ROOT));
+            registry.add(
+                    name + "(input: STRING): STRING",
+                    "The string in lower case.",
+                    (_, a) -> text("toLower", a[0]).toLowerCase(Locale.ROOT));
         }
         for (String name : new String[] {"trim", "btrim"}) {
-            registry.add(name + "(input: STRING, characters?: STRING): STRING", "Removes whitespace, or the given characters, at both ends.", (_, a) -> trim(a, true, true));
+            registry.add(
+                    name + "(input: STRING, characters?: STRING): STRING",
+                    "Removes whitespace, or the given characters, at both ends.",
+                    (_, a) -> trim(a, true, true));
         }
         for (String name : new String[] {"char_length", "character_length"}) {
-            registry.add(name + "(input: STRING): INTEGER", "The number of code points.", (_, a) -> length(text(name, a[0])));
+            registry.add(
+                    name + "(input: STRING): INTEGER",
+                    "The number of code points.",
+                    (_, a) -> length(text(name, a[0])));
         }
         registerEdits(registry);
     }
 
     private static void registerEdits(FunctionLibrary.Registry registry) {
-        registry.add("ltrim(input: STRING, characters?: STRING): STRING", "Removes leading whitespace, or the given characters.", (_, a) -> trim(a, true, false));
-        registry.add("rtrim(input: STRING, characters?: STRING): STRING", "Removes trailing whitespace, or the given characters.", (_, a) -> trim(a, false, true));
-        registry.add("replace(input: STRING, search: STRING, replacement: STRING): STRING", "Replaces every occurrence.", TextFunctions::replace);
-        registry.add("split(input: STRING, separator: STRING): LIST", "The parts between the separators.", TextFunctions::split);
-        registry.add("substring(input: STRING, start: INTEGER, length?: INTEGER): STRING", "The code points from a zero-based position.", (_, a) -> substring(a));
-        registry.add("left(input: STRING, length: INTEGER): STRING", "The first code points.", (_, a) -> {
+        registry.add(
+                "ltrim(input: STRING, characters?: STRING): STRING",
+                "Removes leading whitespace, or the given characters.",
+                (_, a) -> trim(a, true, false));
+        registry.add(
+                "rtrim(input: STRING, characters?: STRING): STRING",
+                "Removes trailing whitespace, or the given characters.",
+                (_, a) -> trim(a, false, true));
+        registry.add(
+                "replace(input: STRING, search: STRING, replacement: STRING): STRING",
+                "Replaces every occurrence.",
+                TextFunctions::replace);
+        registry.add(
+                "split(input: STRING, separator: STRING): LIST",
+                "The parts between the separators.",
+                TextFunctions::split);
+        registry.add(
+                "substring(input: STRING, start: INTEGER, length?: INTEGER): STRING",
+                "The code points from a zero-based position.",
+                (_, a) -> substring(a));
+        registry.add(
+                "left(input: STRING, length: INTEGER): STRING",
+                "The first code points.",
+                (_, a) -> {
                     String text = text("left", a[0]);
                     return text.substring(0, after(text, 0, index("left", a[1])));
                 });
-        registry.add("right(input: STRING, length: INTEGER): STRING", "The last code points.", (_, a) -> {
+        registry.add(
+                "right(input: STRING, length: INTEGER): STRING",
+                "The last code points.",
+                (_, a) -> {
                     String text = text("right", a[0]);
                     int skipped = text.codePointCount(0, text.length()) - index("right", a[1]);
                     return text.substring(after(text, 0, Math.max(0, skipped)));
                 });
-        registry.add("normalize(input: STRING): STRING", "The Unicode normalization form NFC.", (_, a) -> Normalizer.normalize(text("normalize", a[0]), Normalizer.Form.NFC));
-        registry.add("randomUUID(): STRING", "A random UUID of version 4.", (context, _) -> uuid(context.random().nextLong(), context.random().nextLong()));
+        registry.add(
+                "normalize(input: STRING): STRING",
+                "The Unicode normalization form NFC.",
+                (_, a) -> Normalizer.normalize(text("normalize", a[0]), Normalizer.Form.NFC));
+        registry.add(
+                "randomUUID(): STRING",
+                "A random UUID of version 4.",
+                (context, _) -> uuid(context.random().nextLong(), context.random().nextLong()));
     }
 
     /** The place after some characters, of which some have two places. */

@@ -10,8 +10,14 @@ final class VectorFunctions {
     private VectorFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
-        registry.add("vector.similarity.cosine(a: VECTOR | LIST, b: VECTOR | LIST): FLOAT", "(1 + cosine) / 2, from 0 to 1; null for a zero vector.", (context, a) -> cosine(elements(context, a[0]), elements(context, a[1])));
-        registry.add("vector.similarity.euclidean(a: VECTOR | LIST, b: VECTOR | LIST): FLOAT", "1 / (1 + squared distance), from 0 to 1.", (context, a) -> euclidean(elements(context, a[0]), elements(context, a[1])));
+        registry.add(
+                "vector.similarity.cosine(a: VECTOR | LIST, b: VECTOR | LIST): FLOAT",
+                "(1 + cosine) / 2, from 0 to 1; null for a zero vector.",
+                (context, a) -> cosine(elements(context, a[0]), elements(context, a[1])));
+        registry.add(
+                "vector.similarity.euclidean(a: VECTOR | LIST, b: VECTOR | LIST): FLOAT",
+                "1 / (1 + squared distance), from 0 to 1.",
+                (context, a) -> euclidean(elements(context, a[0]), elements(context, a[1])));
     }
 
     private static double[] elements(CallContext context, @Nullable Object value) {

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A procedure: it gets one row of arguments and returns some rows. */
-public record Procedure(String name, String description, List<Field> inputs, List<Field> outputs, Body body) {
+public record Procedure(
+        String name, String description, List<Field> inputs, List<Field> outputs, Body body) {
     public Procedure {
         inputs = List.copyOf(inputs);
         outputs = List.copyOf(outputs);

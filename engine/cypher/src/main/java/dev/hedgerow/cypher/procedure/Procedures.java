@@ -18,16 +18,31 @@ public interface Procedures {
     /** The procedures that every graph has. They list names, as tools for Neo4j expect. */
     List<Procedure> BUILT_IN =
             List.of(
-                    names("db.labels", "The node types and interfaces of the schema.", "label", GraphVocabulary::labels),
-                    names("db.relationshipTypes", "The edge types of the schema.", "relationshipType", GraphVocabulary::relationshipTypes),
-                    names("db.propertyKeys", "The names of all properties of the schema.", "propertyKey", Procedures::properties));
+                    names(
+                            "db.labels",
+                            "The node types and interfaces of the schema.",
+                            "label",
+                            GraphVocabulary::labels),
+                    names(
+                            "db.relationshipTypes",
+                            "The edge types of the schema.",
+                            "relationshipType",
+                            GraphVocabulary::relationshipTypes),
+                    names(
+                            "db.propertyKeys",
+                            "The names of all properties of the schema.",
+                            "propertyKey",
+                            Procedures::properties));
 
     /** Finds the {@link #BUILT_IN} procedures. */
     Procedures STANDARD =
             name -> BUILT_IN.stream().filter(each -> each.name().equals(name)).findFirst();
 
     private static Procedure names(
-            String name, String description, String column, Function<GraphVocabulary, Collection<String>> names) {
+            String name,
+            String description,
+            String column,
+            Function<GraphVocabulary, Collection<String>> names) {
         return new Procedure(
                 name,
                 description,

@@ -14,7 +14,8 @@ public final class Aggregates {
     /** Whether the expression is an aggregate itself. */
     public static boolean isAggregate(Expression expression) {
         return expression instanceof CountAll
-                || (expression instanceof FunctionCall call && FunctionLibrary.isAggregate(call.name()));
+                || (expression instanceof FunctionCall call
+                        && FunctionLibrary.isAggregate(call.name()));
     }
 
     /** Whether the expression or a part of it is an aggregate. */

@@ -46,7 +46,8 @@ final class FunctionCheck {
     }
 
     void check(FunctionCall call, Variables variables) {
-        Signature signature = FunctionLibrary.signature(call.name()).orElseThrow(() -> unknown(call));
+        Signature signature =
+                FunctionLibrary.signature(call.name()).orElseThrow(() -> unknown(call));
         boolean aggregate = FunctionLibrary.isAggregate(call.name());
         int count = call.arguments().size();
         int min = signature.min();

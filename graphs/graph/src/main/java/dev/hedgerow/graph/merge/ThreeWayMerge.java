@@ -233,7 +233,9 @@ final class ThreeWayMerge {
             }
             case Resolution.Value _ -> {
                 violations.add(
-                        id, "a value cannot resolve a conflict of a whole row", "choose ours, theirs or base");
+                        id,
+                        "a value cannot resolve a conflict of a whole row",
+                        "choose ours, theirs or base");
                 yield null;
             }
         };

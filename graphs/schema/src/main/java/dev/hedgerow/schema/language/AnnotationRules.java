@@ -129,7 +129,9 @@ final class AnnotationRules {
         String name = mark.name().text();
         if (TEXTS.contains(name) && !(first.orElse(null) instanceof String)) {
             problems.report(
-                    mark.name(), "@%s needs a string".formatted(name), "write @" + name + "(\"…\")");
+                    mark.name(),
+                    "@%s needs a string".formatted(name),
+                    "write @" + name + "(\"…\")");
             return false;
         }
         if (first.orElse(null) instanceof String text && text.length() > TEXT_MAX) {

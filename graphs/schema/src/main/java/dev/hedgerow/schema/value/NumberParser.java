@@ -97,8 +97,7 @@ final class NumberParser {
             return new ParseResult.Bad("is out of the range of F64");
         }
         if (isWhole(raw) && new BigDecimal(nearest).compareTo(number) != 0) {
-            return new ParseResult.Bad(
-                    "is an integer that F64 would round", "use I64 or Decimal");
+            return new ParseResult.Bad("is an integer that F64 would round", "use I64 or Decimal");
         }
         return new ParseResult.Good(nearest == 0 && isNegative(raw) ? (Object) (-0.0) : nearest);
     }

@@ -45,7 +45,11 @@ public final class ValueParser {
         return switch (read(property.type(), raw)) {
             case ParseResult.Good(Object value) -> new Values.Typed(value);
             case ParseResult.Mismatch(String expected, String fix) ->
-                    refused(place, "%s: expected %s, got %s".formatted(property.name(), expected, ValuePreview.of(raw)), fix.isEmpty() ? "the type is " + typeName(property.type()) : fix);
+                    refused(
+                            place,
+                            "%s: expected %s, got %s"
+                                    .formatted(property.name(), expected, ValuePreview.of(raw)),
+                            fix.isEmpty() ? "the type is " + typeName(property.type()) : fix);
             case ParseResult.Bad(String problem, String fix) ->
                     refused(
                             place,
@@ -116,7 +120,10 @@ public final class ValueParser {
             switch (read(element, one)) {
                 case ParseResult.Good(Object value) -> values.add(value);
                 case ParseResult.Mismatch(String expected, String fix) -> {
-                    return new ParseResult.Bad("has the element %d, %s, which is not %s".formatted(index, ValuePreview.of(one), expected), fix);
+                    return new ParseResult.Bad(
+                            "has the element %d, %s, which is not %s"
+                                    .formatted(index, ValuePreview.of(one), expected),
+                            fix);
                 }
                 case ParseResult.Bad(String problem, String fix) -> {
                     return new ParseResult.Bad(

@@ -232,7 +232,8 @@ class HttpServerTest {
         assertThat(thing("{\"nam\": 1}").body()).contains("body:nam", "did you mean `name`?");
         assertThat(thing("{\"parts\": []}").body()).contains("at name: is missing");
         assertThat(thing("{\"name\": \"a\", \"parts\": [null]}").body()).contains("at parts[0]");
-        assertThat(thing("{\"name\": 5, \"parts\": []}").body()).contains("name: expected a string");
+        assertThat(thing("{\"name\": 5, \"parts\": []}").body())
+                .contains("name: expected a string");
         assertThat(thing("{\"name\": \"a\"").body())
                 .contains("expected close marker")
                 .doesNotContain("REDACTED");

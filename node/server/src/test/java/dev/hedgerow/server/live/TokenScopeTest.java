@@ -136,7 +136,8 @@ class TokenScopeTest {
         for (String path : List.of("/v1/instances", "/v1/volumes", "/v1/tokens", "/v1/keys")) {
             var answer = server.ask(agent, "GET", path, null);
             assertThat(answer.code()).as(path).isEqualTo("forbidden");
-            assertThat(answer.text("detail")).contains("it is restricted to 1 graph", "Use a token without");
+            assertThat(answer.text("detail"))
+                    .contains("it is restricted to 1 graph", "Use a token without");
         }
         var made = Map.of("name", "more", "schema", LiveServer.TOWNS);
         assertThat(server.ask(agent, "POST", "/v1/graphs", made).code()).isEqualTo("forbidden");
@@ -200,7 +201,8 @@ class TokenScopeTest {
 
         var refused = server.ask(writer, "POST", graph + "/mutate", onMain);
         assertThat(refused.code()).isEqualTo("forbidden");
-        assertThat(refused.text("detail")).contains("cannot write to the branch '", "branches that begin with 'agent/'");
+        assertThat(refused.text("detail"))
+                .contains("cannot write to the branch '", "branches that begin with 'agent/'");
         assertThat(server.ask(writer, "POST", graph + "/mutate", onItsOwn).status()).isEqualTo(200);
         for (var merge :
                 List.of(

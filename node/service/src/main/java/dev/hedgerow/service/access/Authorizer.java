@@ -43,7 +43,11 @@ public final class Authorizer {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The token of %s may not %s: that needs the right '%s', and it has only '%s'"
-                            .formatted(principal.actor(), what, word, principal.right().name().toLowerCase(Locale.ROOT)),
+                            .formatted(
+                                    principal.actor(),
+                                    what,
+                                    word,
+                                    principal.right().name().toLowerCase(Locale.ROOT)),
                     Map.of("actor", principal.actor(), "needs", word));
         }
     }
@@ -151,7 +155,11 @@ public final class Authorizer {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The token of %s may not %s: it cannot write to the branch '%s'. It is restricted to %s"
-                            .formatted(principal.actor(), what, branch, principal.scope().restriction()),
+                            .formatted(
+                                    principal.actor(),
+                                    what,
+                                    branch,
+                                    principal.scope().restriction()),
                     Map.of("actor", principal.actor(), "branch", branch));
         }
     }

@@ -146,12 +146,15 @@ public final class StoreFolder {
             try (Stream<Path> files = Files.list(folder)) {
                 if (files.findAny().isPresent()) {
                     throw HedgerowException.of(
-                            Failure.ALREADY_EXISTS, "The directory %s is not empty".formatted(folder));
+                            Failure.ALREADY_EXISTS,
+                            "The directory %s is not empty".formatted(folder));
                 }
             }
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The directory %s cannot be created".formatted(folder));
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "The directory %s cannot be created".formatted(folder));
         }
     }
 }
