@@ -54,7 +54,8 @@ public final class DurableFiles {
             Files.createDirectories(folder);
             missing.reversed().forEach(made -> sync(parent(made)));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be created".formatted(folder));
+            throw HedgerowException.ofFile(
+                    e, "directory %s could not be created".formatted(folder));
         }
     }
 
@@ -69,7 +70,8 @@ public final class DurableFiles {
         try {
             Files.walkFileTree(folder, new Deletion());
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be deleted".formatted(folder));
+            throw HedgerowException.ofFile(
+                    e, "directory %s could not be deleted".formatted(folder));
         }
         sync(parent(folder));
     }
@@ -83,7 +85,7 @@ public final class DurableFiles {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             entries.forEach(entry -> names.add(parentless(entry)));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be listed".formatted(folder));
+            throw HedgerowException.ofFile(e, "directory %s could not be listed".formatted(folder));
         }
         Collections.sort(names);
         return names;
@@ -93,7 +95,7 @@ public final class DurableFiles {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be synced".formatted(folder));
+            throw HedgerowException.ofFile(e, "directory %s could not be synced".formatted(folder));
         }
     }
 

@@ -46,7 +46,7 @@ public final class PrivateFolders {
             return true;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "folder %s could not be made private".formatted(folder));
+                    e, "directory %s could not be made private".formatted(folder));
         }
     }
 
@@ -89,7 +89,7 @@ public final class PrivateFolders {
         try (Stream<Path> content = Files.list(folder)) {
             return content.findAny().isEmpty();
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "folder %s could not be listed".formatted(folder));
+            throw HedgerowException.ofFile(e, "directory %s could not be listed".formatted(folder));
         }
     }
 

@@ -22,7 +22,7 @@ public final class TableUseCases {
     /** The maximum length of a stored response for repeated requests. */
     private static final int KEPT_MAX = 64 << 10;
 
-    private static final String REFUSED = "rejected ";
+    private static final String REFUSED = "refused ";
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;

@@ -1,7 +1,5 @@
 package dev.hedgerow.harness;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +21,7 @@ public final class GeneratedPage {
         }
         Path fresh = Path.of("target").resolve(checkedIn.getFileName()).toAbsolutePath();
         Files.writeString(fresh, content);
-        fail(
+        throw new AssertionError(
                 "%s differs from the code. Update it with: cp %s %s"
                         .formatted(page, Repository.root().relativize(fresh), page));
     }

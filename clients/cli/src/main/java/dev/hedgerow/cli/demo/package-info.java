@@ -1,6 +1,4 @@
-/**
- * The seven steps of {@code hedgerow demo}, with a node that the demo starts as a separate process.
- */
+/** The steps of {@code hedgerow demo}, with a node that the demo starts as a separate process. */
 @NullMarked
 package dev.hedgerow.cli.demo;
 

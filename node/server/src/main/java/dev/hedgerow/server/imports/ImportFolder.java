@@ -105,7 +105,7 @@ public final class ImportFolder implements AutoCloseable {
         if (!plain) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A file of an import needs a name of at most %d characters, without folders"
+                    "A file of an import needs a name of at most %d characters, without directories"
                             .formatted(NAME_MAX));
         }
         return use(() -> {
