@@ -142,7 +142,7 @@ public final class TableUseCases {
 
     private static String sentence(String operation, ApiResponse apiResponse) {
         return apiResponse.sentence().isEmpty()
-                ? "%s was refused with %s".formatted(operation, apiResponse.error())
-                : "%s was refused: %s".formatted(operation, apiResponse.sentence());
+                ? "%s was rejected with %s".formatted(operation, apiResponse.error())
+                : "%s was rejected: %s".formatted(operation, apiResponse.sentence());
     }
 }
