@@ -1,5 +1,5 @@
 /**
- * DynamoDB's JSON API on the store, without HTTP.
+ * The Amazon DynamoDB API (version 2012-08-10) on the store, and its HTTP server.
  *
  * <p>{@link dev.hedgerow.dynamodb.Tables} is the entry point: it takes the name of an operation and
  * a body, and returns a status and a body. A request is parsed once. Errors are found in DynamoDB's
@@ -8,9 +8,8 @@
  * transactions of the store. They also write the index entries of their items.
  *
  * <p>{@code TableLifecycleJob}, an operation, completes state changes of tables: it activates new
- * tables, fills indexes and deletes data, in steps that can be repeated. Writers maintain a new
- * index from the transaction that requests it. Requests read it when the earlier items have been
- * added.
+ * tables, backfills indexes and deletes data, in idempotent steps. Writers maintain a new index
+ * from the transaction that requests it. Requests read it once the backfill is complete.
  *
  * <p>Stored format 1. Subspace 22, tables:
  *
@@ -36,7 +35,7 @@
  *  ("token expiry", ms, token)        ()
  * </pre>
  *
- * <p>Subspace 23, items. Each value is an item in the format of {@code tables.value}:
+ * <p>Subspace 23, items. Each value is an item in the format of {@code value}:
  *
  * <pre>
  *  (table, 0, hash, partition key, sort key?)
@@ -44,11 +43,11 @@
  *  (table, expiry, seconds, hash, partition key, sort key?)             ()
  * </pre>
  *
- * <p>In keys, a text is a string, a binary value is bytes, and a number is a tuple with its
- * encoding. The hash has 32 bits of the partition key. The digest has 16 bytes of SHA-256 over the
- * key of the item, and distinguishes rows with equal index keys. An index entry contains the
- * projected attributes. An entry of a vector index also has the vector, as 32-bit numbers in a
- * binary value with an empty name.
+ * <p>In keys, S is a string, B is bytes, and N is a tuple with its encoding. The hash has 32 bits
+ * of the partition key. The digest has 16 bytes of SHA-256 over the key of the item, and
+ * distinguishes rows with equal index keys. An index entry contains the projected attributes. An
+ * entry of a vector index also has the vector, as 32-bit floats in a binary value with an empty
+ * name.
  *
  * <p>System tables have negative numbers and no rows here: {@link
  * dev.hedgerow.dynamodb.SystemTable}.
@@ -63,7 +62,7 @@
  *
  * <p>{@code DynamoDbServer} is the entry point. A connection ({@code http}) reads one request with
  * limits of size and time, and reads the next one only after the response is written. So pipelined
- * requests are answered in order, and a client that does not read gets no more responses. {@code
+ * requests are answered in order, and a client that does not read meets backpressure. {@code
  * protocol} authenticates the request ({@code signature}, AWS Signature Version 4), finds the
  * operation and calls {@code Tables}. A request with a wrong signature never reaches a table.
  *

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Limits the number of running requests of a server, and lets them finish when it shuts down. */
+/** Bounds the in-flight requests of a server, and drains them at shutdown. */
 public final class AdmissionControl {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 

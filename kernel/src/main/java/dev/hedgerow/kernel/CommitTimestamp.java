@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A position in the total order of commits: 48 bits of milliseconds since 1970 and a 16-bit
- * counter. The id of a commit is its timestamp, written as {@code co_} and 13 characters of {@link
- * Base32}.
+ * A position in the total order of commits, laid out like a hybrid logical clock (Kulkarni et al.,
+ * OPODIS 2014): 48 bits of milliseconds since the Unix epoch and a 16-bit logical counter. The id
+ * of a commit is its timestamp, written as {@code co_} and 13 characters of {@link Base32}.
  *
  * @param value never negative
  */

@@ -17,7 +17,10 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Durable changes of folders and small files on a volume. Every failure names the path. */
+/**
+ * Crash-safe changes of directories and small files, by atomic rename and fsync (Pillai et al.,
+ * "All File Systems Are Not Created Equal", OSDI 2014). Every failure names the path.
+ */
 public final class DurableFiles {
     private static final String TEMPORARY = ".tmp";
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The only exception that crosses a module boundary: a {@link Failure}, one sentence for people,
- * the variables as context, and all problems of an input.
+ * The only exception that crosses a module boundary: a {@link Failure} code, a human-readable
+ * message, structured context, and all violations of an invalid input.
  */
 public final class HedgerowException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -1,8 +1,8 @@
 package dev.hedgerow.kernel;
 
 /**
- * Creates ids of 26 characters of {@link Base32}. The first ten contain the milliseconds of the
- * wall clock, so that ids of one node sort by age. The others are random.
+ * Generates ULID-like ids of 26 characters of {@link Base32}. The first ten encode wall-clock
+ * milliseconds, so that the ids of one node sort by age. The rest are random.
  */
 public final class Ids {
     private final Environment environment;

@@ -4,7 +4,10 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Suggests the known word that is most similar to a misspelt one. */
+/**
+ * Suggests the known word nearest to a misspelt one, by restricted Damerau-Levenshtein distance
+ * (optimal string alignment; Damerau, CACM 1964).
+ */
 public final class SpellingSuggester {
     private static final int LENGTH_MAX = 64;
     private static final int LISTED_MAX = 12;

@@ -1,10 +1,11 @@
 /**
- * What all layers share: ids and commit timestamps, the closed list of failures, and the {@link
- * Environment} (clock, threads, random numbers), which constructors take as a parameter.
+ * What all layers share: ids and commit timestamps, the closed list of failures, durable file
+ * operations, and the {@link Environment}.
  *
- * <p>This module knows no store, graph or network. An {@link Environment} is {@linkplain
- * Environment#system() the machine's} or a simulated one, which runs a whole node from one seed.
- * Code that gets time, threads and random numbers only from an {@code Environment} runs in both.
+ * <p>Clock, threads and randomness are injected through an {@link Environment}, which is
+ * {@linkplain Environment#system() the machine's} or a simulated one. Code that takes them from
+ * nowhere else runs unchanged in deterministic simulation (Zhou et al., "FoundationDB", SIGMOD
+ * 2021, section 4). This module knows no store, graph or network.
  */
 @NullMarked
 package dev.hedgerow.kernel;

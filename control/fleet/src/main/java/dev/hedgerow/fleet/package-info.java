@@ -1,11 +1,11 @@
 /**
- * Placement of graphs: instances (running nodes), volumes (disks, each attached to one instance at
- * a time) and placements (the volume of a graph's projection).
+ * The control plane that places graphs: instances (running nodes), volumes (disks, each attached to
+ * one instance at a time) and placements (the volume of a graph's projection).
  *
  * <p>{@link dev.hedgerow.fleet.Fleet} is the entry point. All state is in rows of the store. A
  * {@link dev.hedgerow.fleet.Transitions} table defines the states of a row and the transitions
  * between them. {@link dev.hedgerow.fleet.VolumeProvider} is the interface for disks, and {@link
- * dev.hedgerow.fleet.LocalVolumes} implements it with folders. The address of a graph is never
+ * dev.hedgerow.fleet.LocalVolumes} implements it with directories. The address of a graph is never
  * stored twice: a placement names its volume, the volume its instance, and the instance its
  * address. {@link dev.hedgerow.fleet.Fleet#locate} reads the three in one transaction, so attaching
  * a volume elsewhere reroutes all its graphs.
@@ -29,9 +29,11 @@
  * ("owner-graph", tenant, owner, graph)      index
  * </pre>
  *
- * <p>The counters are for placements, which would conflict if they read the indexes. The commit
- * checks that a counter is not above its limit. Every attach raises the epoch of the volume, first
- * in its row and then in the manifest on the volume, which refuses an older epoch.
+ * <p>Concurrent placements would conflict if they counted index entries, so they increment bounded
+ * counters, which the commit checks (after O'Neil, "The Escrow Transactional Method", TODS 1986).
+ * The epoch of a volume is a fencing token (Burrows, "The Chubby Lock Service", OSDI 2006, section
+ * 2.4): every attach raises it, first in the row and then in the manifest on the volume, which
+ * rejects an older epoch.
  */
 @NullMarked
 package dev.hedgerow.fleet;

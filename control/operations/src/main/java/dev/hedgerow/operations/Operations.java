@@ -27,11 +27,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Creates and queries operations. A query fails if the store cannot answer it; a caller that asks
- * before it acts must treat this as "in flight". Queries ignore the mode of a {@link Target}.
+ * Enqueues and queries durable operations. A query fails if the store cannot answer it; a caller
+ * that checks before it acts must fail closed, and treat this as "in flight". Queries ignore the
+ * lock mode of a {@link Target}.
  *
- * <p>Methods with a {@link Transaction} or {@link Reader} are part of the caller's transaction. The
- * others use their own.
+ * <p>Methods with a {@link Transaction} or {@link Reader} join the caller's transaction. The others
+ * use their own.
  */
 public final class Operations {
     private static final int CHAIN_MAX = 100;

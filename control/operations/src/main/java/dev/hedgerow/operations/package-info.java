@@ -1,6 +1,7 @@
 /**
- * Durable operations: typed work on named targets, in recorded steps, executed by any node that
- * claims it.
+ * Durable operations: checkpointed workflows that declare their targets, executed by any node that
+ * claims them. The result of each step is recorded, so a retry resumes after the last one, as in
+ * Temporal and DBOS.
  *
  * <p>{@link dev.hedgerow.operations.Operations} is the entry point. It creates operations, also in
  * a caller's transaction, and queries them. An {@link dev.hedgerow.operations.OperationType}
@@ -32,20 +33,21 @@
  *  (14, tenant, operation)                   operations of the tenant that have not ended
  * </pre>
  *
- * <h2>Order on a target</h2>
+ * <h2>Locking</h2>
  *
- * A new operation gets the next position in the queue of each of its targets. It waits while an
+ * Targets are locked in shared or exclusive mode, all at once (conservative two-phase locking). A
+ * new operation gets the next position in the FIFO queue of each of its targets. It waits while an
  * earlier operation in one of the queues excludes it. One serializable transaction assigns the
  * positions of all targets, so the queues agree and there is no deadlock. The transaction that
  * removes an operation from a queue makes the operations ready that waited for it.
  *
  * <h2>Leases and epochs</h2>
  *
- * A claim has a new epoch. The worker renews the lease every 5 s. Another node that sees no renewal
- * for 15 s of its own monotonic time queues the operation again. A node that starts does this at
- * once with the operations of its earlier incarnation. No clocks of two nodes are compared. Every
- * transaction of a worker first checks that the record still has its claim. Otherwise it fails with
- * STALE_EPOCH.
+ * A claim is a lease (Gray and Cheriton, SOSP 1989) whose epoch is a fencing token. The worker
+ * renews it every 5 s. Another node that sees no renewal for 15 s of its own monotonic time queues
+ * the operation again. A node that starts does this at once with the operations of its earlier
+ * incarnation. No clocks of two nodes are compared. Every transaction of a worker first checks that
+ * the record still has its claim. Otherwise it fails with STALE_EPOCH.
  */
 @NullMarked
 package dev.hedgerow.operations;

@@ -1,6 +1,4 @@
-/**
- * Runs reads and writes of items as transactions of the store, for a caller with its permissions.
- */
+/** Executes item reads and writes as store transactions, under the caller's permissions. */
 @NullMarked
 package dev.hedgerow.dynamodb.access;
 

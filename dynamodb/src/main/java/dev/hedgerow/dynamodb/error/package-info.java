@@ -1,7 +1,4 @@
-/**
- * Errors of the API: DynamoDB's error types, and a closed list of all messages. The messages are
- * those of us-east-1.
- */
+/** DynamoDB's error types, and the closed list of all messages, as us-east-1 words them. */
 @NullMarked
 package dev.hedgerow.dynamodb.error;
 

@@ -1,6 +1,6 @@
 /**
- * HTTP/1.1 with Netty. One {@code Connection} is the last handler of a channel and runs only in its
- * event loop. {@code SharedLimits} enforces the limits of all connections.
+ * HTTP/1.1 (RFC 9112) on Netty. One {@code Connection} is the last handler of a channel and is
+ * confined to its event loop. {@code SharedLimits} enforces the limits across all connections.
  */
 @NullMarked
 package dev.hedgerow.dynamodb.http;

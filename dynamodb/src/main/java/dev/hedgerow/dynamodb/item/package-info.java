@@ -1,6 +1,6 @@
 /**
- * What is stored for items: the item, its index entries, its stream records, and the capacity they
- * use.
+ * The storage of items: base rows, secondary index entries and stream records, and the accounting
+ * of consumed capacity.
  */
 @NullMarked
 package dev.hedgerow.dynamodb.item;

@@ -1,4 +1,4 @@
-/** Background work on tables: backfill, cleanup, expiry, restores and statistics. */
+/** Background work on tables: index backfill, cleanup, TTL expiry, restores and statistics. */
 @NullMarked
 package dev.hedgerow.dynamodb.job;
 

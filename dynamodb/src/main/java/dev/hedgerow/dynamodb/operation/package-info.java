@@ -1,4 +1,7 @@
-/** Answers the operations of the API. */
+/**
+ * The handlers of the API's operations, as the Amazon DynamoDB API Reference (2012-08-10) specifies
+ * them.
+ */
 @NullMarked
 package dev.hedgerow.dynamodb.operation;
 

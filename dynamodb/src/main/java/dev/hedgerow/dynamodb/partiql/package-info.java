@@ -1,7 +1,6 @@
 /**
- * PartiQL statements as DynamoDB supports them: one lexer and one grammar. Conditions, paths and
- * actions of the tree are those of {@code tables.expression}, so one evaluator serves both.
- * Parameters are already values in the tree.
+ * The parser for DynamoDB's subset of PartiQL. Conditions, paths and actions become the AST of
+ * {@code expression}, so one evaluator serves both. Parameters are bound during parsing.
  */
 @NullMarked
 package dev.hedgerow.dynamodb.partiql;

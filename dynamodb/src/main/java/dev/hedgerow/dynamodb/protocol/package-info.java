@@ -1,4 +1,7 @@
-/** Requests and responses without sockets: targets, content types, errors and compression. */
+/**
+ * The AWS JSON 1.0 protocol, independent of sockets: targets, content types, errors and
+ * compression.
+ */
 @NullMarked
 package dev.hedgerow.dynamodb.protocol;
 

@@ -1,6 +1,4 @@
-/**
- * Reads and validates the parameters of requests, in the order in which DynamoDB reports errors.
- */
+/** Parses and validates request parameters, in the order in which DynamoDB reports errors. */
 @NullMarked
 package dev.hedgerow.dynamodb.request;
 

@@ -1,4 +1,4 @@
-/** What is stored about tables: schemas, indexes, settings, statistics and backups. */
+/** The table catalog: key schemas, indexes, settings, statistics and backups. */
 @NullMarked
 package dev.hedgerow.dynamodb.schema;
 

@@ -1,4 +1,7 @@
-/** AWS Signature Version 4 in headers: the signed content, the key and the date. */
+/**
+ * Verifies AWS Signature Version 4 in headers: the canonical request, the signing key and the clock
+ * skew.
+ */
 @NullMarked
 package dev.hedgerow.dynamodb.signature;
 

@@ -1,4 +1,4 @@
-/** Executes PartiQL statements. */
+/** Executes PartiQL statements as item reads, queries, scans and writes. */
 @NullMarked
 package dev.hedgerow.dynamodb.statement;
 

@@ -19,8 +19,8 @@
  *            | 0B length count attribute*          M
  * </pre>
  *
- * <p>Sizes, lengths and counts are base-128, lowest seven bits first. A reader of one attribute
- * skips the others by their lengths. Members of sets are sorted: text and bytes as unsigned bytes,
+ * <p>Sizes, lengths and counts are unsigned LEB128 varints. A reader of one attribute skips the
+ * others by their lengths. Members of sets are sorted: strings and binaries as unsigned bytes,
  * numbers by value.
  */
 @NullMarked

@@ -1,4 +1,7 @@
-/** Searches in vector indexes. A search is exact: it compares with every vector in its range. */
+/**
+ * Exact k-nearest-neighbour search in vector indexes, by a brute-force scan of the index or of one
+ * partition.
+ */
 @NullMarked
 package dev.hedgerow.dynamodb.vector;
 

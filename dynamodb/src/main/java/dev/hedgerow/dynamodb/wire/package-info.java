@@ -1,7 +1,7 @@
 /**
- * Attribute values as JSON: a strict streaming parser and writer. Text that is not valid JSON is
- * refused at once. An invalid value is remembered with its position, because DynamoDB reports
- * unreadable requests before invalid ones.
+ * Attribute values as JSON (RFC 8259): a strict streaming parser and writer. Malformed JSON is
+ * rejected at once. The error for an invalid value is deferred, because DynamoDB reports
+ * serialization errors before validation errors.
  */
 @NullMarked
 package dev.hedgerow.dynamodb.wire;

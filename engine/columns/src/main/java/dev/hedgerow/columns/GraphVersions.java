@@ -24,11 +24,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of graph versions. It has the newest version of each branch that is in use, and versions of
- * old commits. The least recently used ones go first when the memory is used up; running queries
- * keep theirs.
+ * The LRU cache of graph versions, within a memory budget: the head of each branch in use, and
+ * older commits. A running query keeps its version even after eviction.
  *
- * <p>{@link VersionReader} reads and derives the versions.
+ * <p>{@link VersionReader} builds and derives the versions.
  */
 public final class GraphVersions {
     private final Clock clock;

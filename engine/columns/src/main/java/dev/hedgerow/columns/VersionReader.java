@@ -26,8 +26,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes graph versions: from an earlier version and the commits since then, from a file, or from
- * the store. A version that needs more than half of the memory keeps its values in a file.
+ * Builds graph versions: incrementally from an earlier version and the commits since then, from a
+ * snapshot file, or by a full scan of the store. A version that needs more than half of the memory
+ * budget spills its chunks to a file.
  */
 final class VersionReader {
     private static final System.Logger LOG = System.getLogger(VersionReader.class.getName());

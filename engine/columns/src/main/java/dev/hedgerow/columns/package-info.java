@@ -1,9 +1,11 @@
 /**
- * Versions of graphs in memory, in columns.
+ * The in-memory columnar representation of graphs, one immutable version per commit.
  *
- * <p>A version is a graph at one commit. {@link dev.hedgerow.columns.GraphVersions} builds it from
- * the store, derives later versions from the changes of the commits between them, and keeps as many
- * versions as its memory allows. Versions are immutable, so that queries need no lock.
+ * <p>Properties are stored by column (Copeland and Khoshafian, "A Decomposition Storage Model",
+ * SIGMOD 1985), and relationships in adjacency lists of both directions. {@link
+ * dev.hedgerow.columns.GraphVersions} builds a version from the store, derives later ones
+ * incrementally by copy-on-write, and caches as many as its memory budget allows. Queries read
+ * without locks.
  */
 @NullMarked
 package dev.hedgerow.columns;

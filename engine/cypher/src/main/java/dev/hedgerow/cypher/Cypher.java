@@ -13,7 +13,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.List;
 
-/** Entry point of the Cypher engine: parses, checks and plans queries. Thread-safe. */
+/** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
     private static final Duration PREPARATION = Duration.ofSeconds(10);
 

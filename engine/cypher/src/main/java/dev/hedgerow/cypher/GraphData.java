@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph that a query reads: one version, which does not change except through its {@link
- * #writer()}. The implementation chooses the numbers of nodes and relationships; each of the two
- * has numbers of its own, from 0. Numbers are valid in this version only and never leave a query.
+ * The engine's storage interface: one snapshot of a graph, which changes only through its {@link
+ * #writer()}. Nodes and relationships have separate id spaces, starting at 0. The implementation
+ * assigns the ids, which are valid in this snapshot only and never leave a query.
  *
  * <p>Property values are Boolean, Long, Double, BigDecimal, String, List, Map, the types of {@code
  * java.time} and the value types of this package. Absent properties are null.

@@ -20,8 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that has been checked and planned. Thread-safe; it can run often, on any version of its
- * schema.
+ * An analysed and planned query. Immutable and thread-safe; it runs any number of times, on any
+ * graph version with its schema.
  */
 public final class PreparedQuery {
     private final Planned planned;

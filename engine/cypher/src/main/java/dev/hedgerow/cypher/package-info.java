@@ -1,9 +1,10 @@
 /**
- * Executes Cypher on one version of a graph.
+ * The Cypher engine: parser, semantic analysis, planner and vectorized execution.
  *
- * <p>{@link dev.hedgerow.cypher.Cypher} reads a query once and runs it often. The graph is behind
- * the interface {@link dev.hedgerow.cypher.GraphData}, so the module knows neither the store nor
- * the format of the data. The semantics are those of the openCypher test suite, which runs in the
+ * <p>{@link dev.hedgerow.cypher.Cypher} prepares a query once, to run it many times. The graph is
+ * behind the interface {@link dev.hedgerow.cypher.GraphData}, so the module knows neither the store
+ * nor the data layout. The semantics are those of openCypher (Francis et al., "Cypher: An Evolving
+ * Query Language for Property Graphs", SIGMOD 2018), whose Technology Compatibility Kit runs in the
  * tests.
  */
 @NullMarked

@@ -22,7 +22,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs Cypher on graphs. Results are as fresh as the store, unless a release is pinned. */
+/**
+ * Runs Cypher on any branch, commit or time. Each query reads one snapshot, which includes every
+ * acknowledged commit unless a release is pinned.
+ */
 public final class Queries {
     /** The operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;

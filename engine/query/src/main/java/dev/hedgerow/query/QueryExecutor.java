@@ -28,7 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs queries: chooses the version of the graph, waits for a slot, and commits changes. */
+/**
+ * Executes queries: waits for admission, resolves the snapshot, runs the plan, and commits the
+ * write set optimistically.
+ */
 final class QueryExecutor {
     /** How often a query that changes the graph runs. */
     private static final int ATTEMPTS = 100;

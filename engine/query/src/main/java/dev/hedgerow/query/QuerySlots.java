@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
- * Limits the queries that run at the same time. Queries compute on virtual threads, which are not
- * interrupted for others, so that too many of them would stop the rest of the node. Waiting queries
- * get slots by turns: one of each group after the other.
+ * Admission control for queries. They are CPU-bound on virtual threads, which are not preempted, so
+ * too many would starve the rest of the node. Slots are granted round-robin across groups (fair
+ * queueing: Nagle, RFC 970).
  */
 final class QuerySlots {
     private static final int WAITING_MAX = 1_000;

@@ -1,5 +1,6 @@
 /**
- * Queries on graphs, and the releases that decide which commit readers see.
+ * The query service: admission control, the plan cache, optimistic commits of write statements, and
+ * the releases that decide which commit readers see.
  *
  * <p>{@link dev.hedgerow.query.Queries} runs Cypher on any branch, commit or time. Without a
  * release, a branch is read at its newest commit. A pinned {@linkplain dev.hedgerow.query.Releases

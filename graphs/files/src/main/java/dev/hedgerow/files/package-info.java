@@ -1,11 +1,12 @@
 /**
- * Reads and writes files. JSON Lines and CSV become one {@link dev.hedgerow.files.RowSource stream
- * of rows}, each with its position. Rows are written as JSON Lines in the same form.
+ * Streaming readers and writers of row files. CSV, JSON Lines and Parquet become one {@link
+ * dev.hedgerow.files.RowSource stream of rows}, each with its position. Exports are JSON Lines of
+ * the same shape.
  *
- * <p>A reader checks the form of a row and not its meaning: that a line is JSON with the expected
- * members, and that a record has as many fields as the header. An invalid row becomes a {@link
- * dev.hedgerow.files.Row.BadRow}, so that a load can report the first problems of all files and
- * write nothing. The graph checks types, keys and endpoints.
+ * <p>A reader checks syntax only: that a line is JSON with the expected members, and that a record
+ * has as many fields as the header. A malformed row becomes a {@link
+ * dev.hedgerow.files.Row.BadRow}, so that a load can report the first errors of all files and write
+ * nothing. The graph checks types, keys and endpoints.
  *
  * <pre>
  * {"type": "Person", "data": {"email": "a@b", "age": 7}}

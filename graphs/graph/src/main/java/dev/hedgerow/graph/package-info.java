@@ -1,5 +1,6 @@
 /**
- * A typed property graph with branches, as a layer on the store.
+ * A typed, versioned property graph, as a layer on the MVCC store in the manner of FoundationDB's
+ * Record Layer (Chrysafis et al., SIGMOD 2019).
  *
  * <p>{@code Graphs} is the catalog. A {@code Graph} writes, creates branches, merges, lists its
  * history and opens {@code GraphView}s. The module {@code schema} has the schema language and the
@@ -9,16 +10,16 @@
  * their order to a change set ({@code RowApplier}, {@code ChangeSet}). The change set is validated
  * as a whole ({@code Constraints}, {@code Uniqueness}). Then rows, indexes, log entry and head are
  * written ({@code ChangeSetWriter}, {@code CommitCodec}). The transaction reads the row of the
- * branch, the rows that it changes and what the constraints need. Log entry and head are
- * versionstamped writes without a read, so writers of different keys do not conflict.
+ * branch, the rows that it changes and what the constraints need. Log entry and head are blind
+ * versionstamped writes, so writers of different keys do not conflict.
  *
  * <p>A write also maintains the indexes of its types, without a read. After a schema change, {@code
  * IndexBackfill} fills new indexes. Until an index is complete, {@code Finder} reads all rows.
  *
- * <p>A branch is a fork point and an overlay ({@code BranchOverlay}): a read looks in the branch,
- * then in its ancestors as of the fork points. A merge ({@code MergeBase}, {@code MergePlan},
- * {@code ThreeWayMerge}) reads only keys that the log lists as changed. A merge that does not fit
- * into a transaction uses a bulk load ({@code BulkMerge}), as a large load does.
+ * <p>A branch is a fork point and a copy-on-write overlay ({@code BranchOverlay}): a read looks in
+ * the branch, then in its ancestors as of the fork points. A merge ({@code MergeBase}, {@code
+ * MergePlan}, {@code ThreeWayMerge}) reads only keys that the log lists as changed. A merge that
+ * does not fit into a transaction uses a bulk load ({@code BulkMerge}), as a large load does.
  *
  * <p>Subspace 18, format 1. Types, properties and constraints are stored by number. The number of a
  * branch is never used again, and main is 0. The key of a node is a tuple of its key properties, or

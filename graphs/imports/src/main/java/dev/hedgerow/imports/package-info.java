@@ -1,11 +1,12 @@
 /**
- * Proposes a graph for files of rows: node types, keys, references and null words become a schema,
- * and the files become rows of it. The command line and the server use it.
+ * Schema inference for row files: proposes node types, keys, references and null markers, and
+ * converts the rows. The CLI and the server use it. References are unary inclusion dependencies,
+ * ranked by column names (Abedjan et al., "Profiling Relational Data: A Survey", VLDB Journal
+ * 2015).
  *
- * <p>Every conclusion holds for all rows and not for a sample, so that a load of the proposal
- * succeeds. Files are read several times, as streams. Memory has 64-bit hashes of keys and of
- * columns whose values hardly repeat, for at most {@link dev.hedgerow.imports.InputFile#ROWS_MAX}
- * rows.
+ * <p>Every conclusion holds for all rows, not for a sample, so that loading the proposal succeeds.
+ * Files are streamed several times. Memory holds 64-bit hashes of candidate keys, for at most
+ * {@link dev.hedgerow.imports.InputFile#ROWS_MAX} rows.
  */
 @NullMarked
 package dev.hedgerow.imports;

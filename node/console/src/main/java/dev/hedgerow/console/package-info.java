@@ -1,9 +1,10 @@
 /**
- * The web interface. The build bundles {@code src/main/typescript} with the libraries in {@code
- * vendor}; a node serves the result.
+ * The web console, a React single-page application. The build bundles {@code src/main/typescript}
+ * with the libraries in {@code vendor}; a node serves the result.
  *
  * <p>The interface uses the public REST API and nothing else. Its files have names without a hash.
- * Their folder in the address is a hash of the bundle, so that browsers can cache them permanently.
+ * Their directory in the URL is a content hash of the bundle, so that browsers can cache them
+ * permanently.
  */
 @NullMarked
 package dev.hedgerow.console;

@@ -1,12 +1,12 @@
 /**
- * The use cases behind one authorization check. REST, the command line and the DynamoDB API call
- * them.
+ * The application layer: all use cases, behind one authorization check. REST, MCP and the DynamoDB
+ * API call it.
  *
  * <p>{@link AccessTokens} finds the {@link Principal} of a request. Each use case first asks the
  * {@link Authorizer}, which alone gives access to graphs, and then calls the layers below. A write
- * with an idempotency key happens once: the graph layer guarantees this for rows, merges and new
- * branches, the operations layer for operations, and {@link IdempotentExecutor} for everything
- * else. This module knows no transport.
+ * with an idempotency key takes effect at most once: the graph layer guarantees this for rows,
+ * merges and new branches, the operations layer for operations, and {@link IdempotentExecutor} for
+ * everything else. This module knows no transport.
  *
  * <p>Keys of subspace 20:
  *

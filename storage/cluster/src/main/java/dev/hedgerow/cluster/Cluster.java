@@ -35,7 +35,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster, seen by this member. */
+/**
+ * This node's membership in a cluster: its replicated store, joins of new nodes, and membership
+ * changes.
+ */
 public final class Cluster {
     /** How long a join token is valid. */
     public static final Duration TOKEN_VALID = Duration.ofHours(1);

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease of a group's leader. With it, the leader answers linearizable reads from its own state,
- * without a request to other nodes.
+ * The leader lease of a Raft group (Ongaro, "Consensus: Bridging Theory and Practice", 2014,
+ * section 6.4.1). It lets the leader serve linearizable reads locally, without a quorum round trip.
+ * Unlike there, followers make no promise about votes; a new leader waits instead.
  *
  * <p>The leader pings the other nodes, and each answers with the newest term that it knows. The
  * lease lasts for {@link #DURATION} from the time at which the leader sent the newest ping that a
@@ -28,14 +29,13 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A node stores a term before it votes in it. If it answers with the leader's term, it has
  *       not voted for a later leader before the ping was sent.
- *   <li>Two majorities have a node in common. Therefore every later leader is elected after the
- *       ping was sent.
+ *   <li>Quorums intersect. Therefore every later leader is elected after the ping was sent.
  *   <li>A new leader neither reads nor writes for {@link #WAIT} after it was elected. This is
- *       longer than the lease, even if both clocks are wrong by 2 %.
+ *       longer than the lease, even if both clocks drift by 2 %.
  * </ul>
  *
  * <p>Every method has the term as a parameter, so a request that began in an earlier leadership of
- * this node is refused.
+ * this node is rejected.
  */
 public final class LeaderLease {
     /** The length of the lease after the ping. */

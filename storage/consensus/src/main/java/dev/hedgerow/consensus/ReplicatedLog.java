@@ -1,8 +1,9 @@
 package dev.hedgerow.consensus;
 
 /**
- * This node's part of a log that a group of nodes replicates with Raft. An entry is committed when
- * a majority has stored it. Every node applies the committed entries in the same order.
+ * This node's member of a Raft group (Ongaro and Ousterhout, USENIX ATC 2014). An entry is
+ * committed once a quorum has stored it durably, and every node applies the committed entries in
+ * the same order.
  */
 public interface ReplicatedLog extends AutoCloseable {
     /** The outcome of {@link #append}. */

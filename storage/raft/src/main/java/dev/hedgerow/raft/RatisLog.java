@@ -43,9 +43,7 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This node's part of a log that Apache Ratis replicates. Its messages use the {@link #transport}.
- */
+/** A {@code ReplicatedLog} on Apache Ratis. Its RPCs go through the {@link #transport}. */
 public final class RatisLog implements ReplicatedLog {
     private final RaftGroupOptions options;
     private final RaftGroupId groupId;

@@ -3,18 +3,19 @@ package dev.hedgerow.store;
 import dev.hedgerow.kernel.CommitTimestamp;
 
 /**
- * Any number of rows that become visible together, at the timestamp of one transaction.
+ * An atomic ingestion of any number of rows: they become visible together, at the timestamp of one
+ * transaction.
  *
- * <p>From {@link #begun} until it is published or closed, the load owns its ranges: other
- * transactions that write there fail with LOCKED. So what was read in the ranges at {@link #begun}
- * is still true at the end. Put the rows, {@link #finish}, then call {@link Transaction#publish} in
- * a transaction. This transaction may also write in the ranges, and its writes win over rows of the
- * load. Readers at or after its timestamp see the rows; earlier ones never do. Without it the rows
- * never become visible, whatever crashes, and their space is released.
+ * <p>From {@link #begun} until it is published or closed, the load has an exclusive lock on its
+ * ranges: other transactions that write there fail with LOCKED. So what was read in the ranges at
+ * {@link #begun} is still true at the end. Put the rows, {@link #finish}, then call {@link
+ * Transaction#publish} in a transaction. This transaction may also write in the ranges, and its
+ * writes win over rows of the load. Readers at or after its timestamp see the rows; earlier ones
+ * never do. Without it the rows never become visible, whatever crashes, and their space is
+ * released.
  *
- * <p>Memory is bounded: rows are sorted in parts and merged on disk, which needs twice their size.
- * Rows that arrive in key order in their range are not sorted again, which is several times faster.
- * Not thread-safe.
+ * <p>Memory is bounded: rows are sorted externally, which needs twice their size. Rows that arrive
+ * in key order in their range are not sorted again, which is several times faster. Not thread-safe.
  */
 public interface BulkLoad extends AutoCloseable {
     /** The maximum number of concurrent loads of one store. */

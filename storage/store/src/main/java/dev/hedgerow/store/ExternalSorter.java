@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * External merge sort: sorts any number of records by key with bounded memory. Records are
- * collected in a buffer. A full buffer is sorted and written to a temporary run, and the runs are
- * merged when the records are read.
+ * External merge sort (Knuth, TAOCP volume 3, section 5.4): sorts any number of records by key in
+ * bounded memory. A full buffer is sorted and spilled as a run, and the runs are merged when the
+ * records are read.
  *
  * <p>Add all records first, then read them once. Not thread-safe.
  */

@@ -11,8 +11,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactional store with ordered, versioned keys and strictly serializable transactions. The
- * interface does not depend on a single process.
+ * An ordered MVCC key-value store with strictly serializable transactions, local or replicated.
+ * Thread-safe.
+ *
+ * <p>A transaction is a function. It runs on a snapshot and is retried after a conflict, so it must
+ * have no side effects outside the transaction.
  */
 public interface Store extends AutoCloseable {
     /**

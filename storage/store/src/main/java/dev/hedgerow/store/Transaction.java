@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * A serializable transaction for one thread. It reads a snapshot with its own writes applied. If
- * another transaction changed what it read, the function runs again.
+ * A serializable transaction under optimistic concurrency control, confined to one thread. It reads
+ * a snapshot and its own writes. If another transaction has changed its read set, the commit fails
+ * and the function is retried.
  *
- * <p>{@link #putVersionstamped}, {@link #add}, {@link #max} and {@link #min} need no read, so
- * concurrent writers of one key do not conflict. Reading such a key in the same transaction is an
- * ordinary read. A key that contains the commit timestamp cannot be read before the commit.
+ * <p>{@link #putVersionstamped}, {@link #add}, {@link #max} and {@link #min} are blind writes, like
+ * the atomic operations of FoundationDB: concurrent writers of one key do not conflict. Reading
+ * such a key in the same transaction is an ordinary read. A versionstamped key contains the commit
+ * timestamp, and cannot be read before the commit.
  */
 public interface Transaction extends Reader {
     /**

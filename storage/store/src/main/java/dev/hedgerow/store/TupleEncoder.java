@@ -11,7 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes tuples. One tag byte, then:
+ * The order-preserving encoding of tuples, after FoundationDB's tuple layer but with other tags. An
+ * element is one tag byte, then:
  *
  * <pre>
  * 02  null        nothing

@@ -1,11 +1,13 @@
 /**
- * Transactional store: ordered, versioned keys with strictly serializable transactions.
+ * An ordered MVCC key-value store with strictly serializable transactions, modelled on FoundationDB
+ * (Zhou et al., SIGMOD 2021).
  *
  * <p>{@link Stores} opens a {@link Store}. A {@link Transaction} reads and writes {@link Key}s,
- * which are {@link Tuple}s in a {@link Subspace} that one layer owns. Transactions are optimistic
- * and read a snapshot. One sequencer validates them in order against the writes since their
- * snapshots, gives each a {@link dev.hedgerow.kernel.CommitTimestamp}, and proposes all waiting
- * ones as one entry of the replicated log. So one fsync serves many transactions.
+ * which are {@link Tuple}s in a {@link Subspace} that one layer owns. Transactions read a snapshot
+ * and use optimistic concurrency control. One sequencer validates them in order against the writes
+ * since their snapshots, gives each a {@link dev.hedgerow.kernel.CommitTimestamp}, and proposes all
+ * waiting ones as one entry of the replicated log. With this group commit, one fsync serves many
+ * transactions.
  *
  * <p>A {@link BulkLoad} writes rows outside the log. Its rows have the timestamp of the transaction
  * that began the load. Their kind byte says that they become visible with the transaction that
@@ -24,17 +26,17 @@
  * it is open or a protection names it ({@link Transaction#protect}). A layer writes the protection
  * in the transaction that begins to need the timestamp, for example for a fork, and deletes it when
  * the need ends. Other reads fail with HISTORY_GONE. {@code GarbageCollector} scans all keys in
- * small steps and deletes what no readable timestamp shows.
+ * small steps and removes the versions that no snapshot can read.
  *
- * <p>If the disk is almost full, writes are refused while there is still space for acknowledged
+ * <p>If the disk is almost full, writes are rejected while there is still space for acknowledged
  * ones. If the log itself reaches the end of the disk, its last entry is in doubt until there is
- * space again, and writes are refused until then. No restart is needed. Any other failure of the
+ * space again, and writes are rejected until then. No restart is needed. Any other failure of the
  * log stops writes until the store is opened again. A wrong checksum stops reads too.
  *
- * <p>A {@link Backup} is a folder with a copy of all files and a manifest with their checksums,
+ * <p>A {@link Backup} is a directory with a copy of all files and a manifest with their checksums,
  * which is written last. {@link Backups} verifies and restores it.
  *
- * <p>Stored format 4. The file {@code FORMAT} in the folder names it:
+ * <p>Stored format 4. The file {@code FORMAT} in the directory names it:
  *
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry

@@ -1,7 +1,7 @@
 /**
- * The packaged node for tests. {@link PackagedNode} starts, stops and kills a node as a process,
- * and {@link PackagedCommand} runs one command of the packaged {@code hedgerow}. {@link
- * PageExamples} runs the examples of a Markdown page.
+ * Black-box fixtures around the distribution. {@link PackagedNode} starts, stops and kills a node
+ * process, {@link PackagedCommand} runs the CLI, and {@link PageExamples} runs the examples of a
+ * Markdown page.
  */
 @NullMarked
 package dev.hedgerow.packagednode;

@@ -1,10 +1,12 @@
 /**
- * Runs any number of simulated nodes from one seed in a single thread.
+ * The runtime of deterministic simulation testing (Zhou et al., "FoundationDB", SIGMOD 2021,
+ * section 4): any number of nodes, from one seed, on one platform thread.
  *
  * <p>Simulated code is ordinary blocking Java. Its threads are virtual threads with a custom
  * scheduler ({@link dev.hedgerow.simulationruntime.Scheduler}), which {@link
  * dev.hedgerow.simulationruntime.SchedulerHook} installs in the JDK. The seed decides which thread
- * continues. Time advances only when no thread can run, so an hour of waiting costs nothing.
+ * continues. Virtual time advances only when no thread can run, so an hour of waiting costs
+ * nothing.
  *
  * <p>{@link dev.hedgerow.simulationruntime.SimulatedWorld} is the entry point. A {@link
  * dev.hedgerow.simulationruntime.SimulatedNode} is a machine with its own clocks, and it can crash.

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the operations on a register have an order in which each read returns the newest
- * write, and each operation takes effect between its call and its return.
+ * Checks the history of a register for linearizability (Herlihy and Wing, TOPLAS 1990), by
+ * just-in-time linearization (Lowe, "Testing for Linearizability", 2017).
  *
- * <p>It goes through the calls and returns once, with the set of all states that the register can
- * have. At a return, the operation must have taken effect, possibly after other open operations.
- * The set merges orders that lead to the same state, so the work grows with the number of
- * concurrent operations and not with the length of the history.
+ * <p>It scans invocations and responses once, with the set of reachable configurations. At a
+ * response, the operation must have taken effect, possibly after other pending ones. Orders that
+ * lead to the same configuration are merged, so the cost is exponential in concurrency, not in the
+ * length of the history.
  */
 public final class LinearizabilityChecker {
     /**

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that transactions on lists have one order, which explains everything that they read and
- * agrees with the order of calls and returns (strict serializability).
+ * Checks list-append transactions for strict serializability, like Elle (Kingsbury and Alvaro, VLDB
+ * 2020).
  *
- * <p>The longest content of a list gives the order of its appends. Together with the reads and with
- * time, this is a graph of transactions, which must have no cycle. The last transactions should
- * read all lists, so that a lost append is found.
+ * <p>The longest read of a list gives its version order. With the reads and the real-time order,
+ * this yields a dependency graph of transactions, which must be acyclic. The last transactions
+ * should read all lists, so that a lost append is found.
  */
 public final class ListChecker {
     private final List<ListTransaction> transactions;

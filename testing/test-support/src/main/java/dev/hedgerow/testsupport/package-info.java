@@ -1,4 +1,7 @@
-/** What the tests of several modules share: the choice of the store's engine, and mutants. */
+/**
+ * Fixtures that the tests of several modules share: local or replicated stores, and source mutants
+ * for mutation testing (DeMillo et al., 1978).
+ */
 @NullMarked
 package dev.hedgerow.testsupport;
 

@@ -1,6 +1,7 @@
 /**
- * Runs a cluster of packaged nodes, causes faults of processes, networks and disks, and checks that
- * its clients saw one history. {@link dev.hedgerow.torture.Main} is {@code ./hedgerow torture}.
+ * Fault injection on real processes, in the style of Jepsen: runs a cluster of packaged nodes,
+ * injects process, network and disk faults, and checks the history that clients observed. {@link
+ * dev.hedgerow.torture.Main} is {@code ./hedgerow torture}.
  */
 @NullMarked
 package dev.hedgerow.torture;

@@ -1,4 +1,4 @@
-/** The node's tools for agents that start a program and talk to it. */
+/** The stdio transport of the Model Context Protocol, as a proxy to a node's {@code /mcp}. */
 @NullMarked
 package dev.hedgerow.cli.agent;
 

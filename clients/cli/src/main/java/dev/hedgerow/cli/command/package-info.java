@@ -1,5 +1,6 @@
 /**
- * The commands: each class has the subcommands of one noun, such as {@code graph} or {@code table}.
+ * The picocli commands. Each class has the subcommands of one noun, such as {@code graph} or {@code
+ * table}.
  */
 @NullMarked
 package dev.hedgerow.cli.command;

@@ -1,4 +1,6 @@
-/** The steps of {@code hedgerow demo}, with a node that the demo starts as a separate process. */
+/**
+ * {@code hedgerow demo}: a guided tour with real data, on a node that it starts as a child process.
+ */
 @NullMarked
 package dev.hedgerow.cli.demo;
 

@@ -1,4 +1,4 @@
-/** The command {@code import}, which makes a graph of files. */
+/** {@code hedgerow import}: infers a schema from files, creates the graph and loads them. */
 @NullMarked
 package dev.hedgerow.cli.imports;
 

@@ -1,4 +1,4 @@
-/** Cypher queries on the command line: formats of results, cancellation, and the shell. */
+/** Cypher on the command line: output formats, cancellation, and the interactive shell. */
 @NullMarked
 package dev.hedgerow.cli.query;
 

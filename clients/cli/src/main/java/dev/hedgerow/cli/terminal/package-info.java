@@ -1,4 +1,4 @@
-/** Tables, progress bars and live steps on a terminal, and plain lines elsewhere. */
+/** Tables, progress bars and live steps on a TTY, and plain lines elsewhere. */
 @NullMarked
 package dev.hedgerow.cli.terminal;
 

@@ -1,6 +1,6 @@
 /**
- * HTTP and JSON below the client: requests, problem documents, event streams and long-running
- * calls.
+ * The HTTP transport of the client: retries with idempotency keys, failover between nodes, problem
+ * documents (RFC 9457), server-sent events and long-running calls.
  */
 @NullMarked
 package dev.hedgerow.client.http;

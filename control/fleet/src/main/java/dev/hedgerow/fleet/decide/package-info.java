@@ -1,4 +1,4 @@
-/** Decides where graphs live, and which instance has which volume. */
+/** Placement policy and the state transitions of instances, volumes and placements. */
 @NullMarked
 package dev.hedgerow.fleet.decide;
 

@@ -1,4 +1,4 @@
-/** The stored rows of instances, volumes and placements. */
+/** Keys, codecs and secondary indexes of the fleet's registry, and the manifest on each volume. */
 @NullMarked
 package dev.hedgerow.fleet.registry;
 

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A queue for each target. Operations that exclude each other run in the order of their positions.
- * No operation can enter the queue before another one, so an operation that is ready stays ready.
+ * The FIFO lock queue of each target. Conflicting operations run in the order of their positions.
+ * No operation can jump the queue, so one that is ready stays ready.
  */
 public final class TargetQueues {
     /** The number of queue entries that are searched for waiting operations after one has left. */

@@ -1,6 +1,6 @@
 /**
- * The stored form of operations: records, indexes, queues for each target, and the transitions
- * between states.
+ * The stored form of operations: records, secondary indexes, the lock queue of each target, and the
+ * state machine.
  */
 @NullMarked
 package dev.hedgerow.operations.record;

@@ -1,6 +1,6 @@
 /**
- * Runs operations: workers that claim them, renew their leases, and take over from instances that
- * are gone.
+ * The worker pool: claims ready operations, renews their leases, fires timers, and requeues the
+ * operations of failed instances.
  */
 @NullMarked
 package dev.hedgerow.operations.runner;

@@ -1,4 +1,4 @@
-/** Grammars of the expressions of the DynamoDB API. */
+/** The lexer and the recursive-descent parsers of DynamoDB's expressions. */
 @NullMarked
 package dev.hedgerow.dynamodb.expression.parser;
 

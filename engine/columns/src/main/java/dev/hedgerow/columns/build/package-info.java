@@ -1,4 +1,4 @@
-/** Builds the columns of a graph from its stored rows. */
+/** Builds columnar tables from stored rows, and migrates them to another schema. */
 @NullMarked
 package dev.hedgerow.columns.build;
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the values of one chunk after the other and chooses the smallest form. Used by one
- * thread.
+ * Buffers the values of one chunk at a time, and chooses their most compact encoding. Confined to
+ * one thread.
  */
 public final class ChunkBuilder {
     /** The forms of values in storage. */

@@ -8,8 +8,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers for the texts of a column with few distinct values. All versions of the column share it.
- * It only grows, so a code keeps its text. One thread at a time adds texts; readers need no lock.
+ * Dictionary encoding for a low-cardinality string column (Abadi et al., "Integrating Compression
+ * and Execution in Column-Oriented Database Systems", SIGMOD 2006). All versions of the column
+ * share it. It is append-only, so codes are stable. One thread at a time adds strings; readers need
+ * no lock.
  */
 public final class Dictionary implements TextCodes {
     private static final int WORD = 64;

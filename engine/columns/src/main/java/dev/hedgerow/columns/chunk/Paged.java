@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable list of chunks in pages of 256, so that a change copies one page. A changed list copies
- * one page for each changed chunk and the array of pages, so the cost does not depend on the size
- * of the graph. Each chunk is in memory or in a file.
+ * A persistent list of chunks: a two-level tree with pages of 256. An update copies the root and
+ * one page per changed chunk (path copying), so its cost hardly depends on the size of the graph.
+ * Each chunk is in memory or in a file.
  */
 public final class Paged<T> {
     private static final int SHIFT = 8;

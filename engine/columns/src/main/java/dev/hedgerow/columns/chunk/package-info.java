@@ -1,6 +1,7 @@
 /**
- * Immutable arrays with the values of up to 1,024 rows, and the pages that connect them. A new
- * version of a column copies the chunks that change and shares all others.
+ * Immutable column chunks of up to 1,024 values, in primitive arrays or dictionary-encoded, and the
+ * pages that hold them. A new version of a column copies the chunks that change and shares all
+ * others (path copying: Driscoll et al., "Making Data Structures Persistent", 1989).
  */
 @NullMarked
 package dev.hedgerow.columns.chunk;

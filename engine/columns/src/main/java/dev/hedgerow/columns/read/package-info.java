@@ -1,4 +1,7 @@
-/** Gives queries access to the tables. */
+/**
+ * Implements the engine's {@code GraphData} on columnar tables: scans, key lookups and expansions
+ * in batches.
+ */
 @NullMarked
 package dev.hedgerow.columns.read;
 

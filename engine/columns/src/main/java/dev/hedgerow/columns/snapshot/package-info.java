@@ -1,4 +1,4 @@
-/** Graph versions in files: for graphs that need much memory, and for fast starts. */
+/** Graph versions on disk: for graphs that exceed the memory budget, and for warm restarts. */
 @NullMarked
 package dev.hedgerow.columns.snapshot;
 

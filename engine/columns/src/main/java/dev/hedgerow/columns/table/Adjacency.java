@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For each node, its relationships in one direction with the nodes at their other end. A chunk has
- * the lists of 256 nodes, so that a change copies only these. Immutable.
+ * The adjacency lists of an edge type in one direction. Each chunk is a compressed sparse row (CSR)
+ * block of 256 nodes, so an update copies only that block. Immutable.
  */
 public final class Adjacency {
     private static final int SHIFT = 8;

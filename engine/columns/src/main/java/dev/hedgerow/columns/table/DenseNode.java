@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relationships of a node that has many of them, in blocks. A change copies one or two blocks,
- * whatever the number of relationships is. Immutable.
+ * The adjacency list of a high-degree node (a supernode), in blocks. An update copies one or two
+ * blocks, regardless of the degree. Immutable.
  */
 final class DenseNode {
     /** A node with more relationships is dense. */

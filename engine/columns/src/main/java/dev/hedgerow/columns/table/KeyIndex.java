@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Finds the rows whose key may have a hash. Buckets have about 16 entries; an entry is the hash and
- * the row. The caller compares the keys. Immutable.
+ * A persistent hash index from primary key to row. A bucket has about 16 entries, each a 32-bit
+ * hash and a row. Keys are not stored, so the caller must compare them. Immutable.
  */
 public final class KeyIndex {
     private static final int ENTRIES = 16;

@@ -1,6 +1,6 @@
 /**
- * Nodes and relationships of one type in columns, with the index of keys and the lists of
- * neighbours.
+ * Node and edge tables: the columns of one type, a hash index on its key, and adjacency lists in
+ * chunked compressed sparse row (CSR) form.
  */
 @NullMarked
 package dev.hedgerow.columns.table;

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Records what a statement reads of its base version. Many reads of one type become a read of the
- * whole type, because a transaction depends on a limited number of keys.
+ * The read set of a statement, for optimistic validation at commit. Many reads of one type escalate
+ * to a read of the whole type, because the read set of a transaction is bounded.
  */
 final class ReadLog {
     private static final int ENTRIES_MAX = 50_000;

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A private version of a graph that one statement reads and changes. Changes are collected, and
- * applied to the tables before a read that depends on them. Used by one thread.
+ * The private workspace of one write statement. Changes are buffered, and applied to copy-on-write
+ * tables before a read that depends on them (read-your-writes). Confined to one thread.
  */
 public final class WritableGraph implements GraphData {
     private final GraphTables base;

@@ -1,6 +1,7 @@
 /**
- * Private versions of a graph that statements change. {@link WritableGraph} answers reads, {@link
- * EntityWriter} checks and collects changes, and {@link ChangedRows} returns the difference.
+ * The private workspace of a write statement, which reads its own writes. {@link WritableGraph}
+ * answers reads and records the read set, {@link EntityWriter} validates and buffers changes, and
+ * {@link ChangedRows} returns the write set.
  */
 @NullMarked
 package dev.hedgerow.columns.write;

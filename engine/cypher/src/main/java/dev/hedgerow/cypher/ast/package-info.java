@@ -1,6 +1,6 @@
 /**
- * The syntax tree of a query: immutable records without types and slots. Expressions are equal when
- * they have the same structure, whatever their positions are.
+ * The abstract syntax tree: immutable records without types or slots. Expressions are compared
+ * structurally, ignoring source positions.
  */
 @NullMarked
 package dev.hedgerow.cypher.ast;

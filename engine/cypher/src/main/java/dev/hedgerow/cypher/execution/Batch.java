@@ -5,8 +5,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in columns, one for each slot that is in use. The operator that returns a batch owns it. Its
- * consumer may change the rows until it asks for the next batch.
+ * A batch of rows in columnar form, with one vector for each live slot. The operator that returns a
+ * batch owns it. Its consumer may modify the rows until it requests the next batch.
  */
 public final class Batch {
     /** Most rows of a batch. */

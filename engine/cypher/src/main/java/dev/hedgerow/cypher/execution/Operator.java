@@ -3,8 +3,8 @@ package dev.hedgerow.cypher.execution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A physical operator: produces rows in batches. An operator belongs to one execution and one
- * thread.
+ * A physical operator in the iterator model (Graefe, "Volcano", TKDE 1994), which returns a batch
+ * of rows per call. It belongs to one execution and one thread.
  */
 public abstract class Operator {
     /**

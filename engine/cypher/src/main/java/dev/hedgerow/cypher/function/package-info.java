@@ -1,4 +1,4 @@
-/** The functions of the language that compute one value from others, without aggregates. */
+/** The built-in functions: scalar functions, and the accumulators of aggregates. */
 @NullMarked
 package dev.hedgerow.cypher.function;
 

@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups rows and computes aggregates for each group.
+ * Hash aggregation (Graefe, "Query Evaluation Techniques for Large Databases", 1993, section 4): a
+ * pipeline breaker that keeps all groups in memory.
  *
  * @param keys without keys, there is one group, also when there are no rows
  * @param key computes the only key; null when the keys have their values already

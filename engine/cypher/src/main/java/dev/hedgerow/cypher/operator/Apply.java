@@ -15,7 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a subquery for each row and joins its rows to it.
+ * A correlated nested-loop join: runs a subquery for each input row (Galindo-Legaria and Joshi,
+ * "Orthogonal Optimization of Subqueries and Aggregation", SIGMOD 2001).
  *
  * @param optional whether a row without results stays, with nulls
  * @param returns whether the subquery returns rows; if not, each row stays once

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the relationships of nodes without visiting them. It replaces {@link Expand} where only
- * the number of its rows matters.
+ * Reads degrees instead of enumerating relationships. It replaces {@link Expand} where only the
+ * cardinality matters (eager aggregation: Yan and Larson, VLDB 1995).
  *
  * @param count the slot of an integer, for the number of rows that {@code Expand} would return for
  *     a row; rows with 0 are dropped

@@ -20,7 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the relationships of a node.
+ * Joins each input row with the adjacency list of one of its nodes (Hölsch and Grossniklaus, "An
+ * Algebra and Equivalences to Transform Graph Patterns in Neo4j", 2016).
  *
  * @param into whether the other node is known already, so that only relationships to it are
  *     returned

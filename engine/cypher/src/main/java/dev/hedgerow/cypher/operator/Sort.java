@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts rows. Rows with equal keys keep their order.
+ * A stable in-memory sort, which becomes a top-k under a {@code LIMIT}.
  *
  * @param skip rows that a following {@code SKIP} drops
  * @param limit rows that a following {@code LIMIT} keeps; then others are forgotten early

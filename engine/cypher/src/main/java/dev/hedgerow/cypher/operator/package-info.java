@@ -1,4 +1,7 @@
-/** The steps that read the graph and compute rows, with their operators. */
+/**
+ * The physical read operators: scans, seeks, expands, filters, projections, hash aggregation,
+ * sorting and correlated subqueries.
+ */
 @NullMarked
 package dev.hedgerow.cypher.operator;
 

@@ -20,7 +20,10 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.QueryWithLocalDefinit
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StatementContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StatementsContext;
 
-/** Reads the text of a query. */
+/**
+ * Parses a query with ANTLR's adaptive LL(*) algorithm (Parr et al., OOPSLA 2014) and builds the
+ * AST. It tries the fast SLL mode first, and full LL only after an error.
+ */
 public final class CypherParser {
     /** Characters of the longest text. */
     public static final int TEXT_MAX = 1 << 20;

@@ -1,6 +1,6 @@
 /**
- * Converts the parse tree of the Cypher 25 grammar into the syntax tree of {@code ast}. A construct
- * without a case here is refused, so this package is the list of what the engine accepts.
+ * Converts the ANTLR parse tree of Neo4j's Cypher 25 grammar into the AST. A construct without a
+ * case here is rejected, so this package defines what the engine accepts.
  */
 @NullMarked
 package dev.hedgerow.cypher.parser;

@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds one shortest path between two different nodes. Two breadth-first searches, one from each
- * end, take turns: the one with fewer nodes to follow goes one relationship further. When they
- * meet, no shorter path exists. Such a path visits no node twice, so it uses no relationship twice.
+ * Bidirectional breadth-first search for one shortest path between two distinct nodes (Pohl,
+ * "Bi-directional Search", 1971). The side with the smaller frontier advances one level. When the
+ * frontiers meet, no shorter path exists. Such a path repeats no node, so it satisfies relationship
+ * uniqueness.
  */
 final class BidirectionalSearch {
     private final Execution execution;

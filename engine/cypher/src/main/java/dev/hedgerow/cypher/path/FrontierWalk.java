@@ -6,8 +6,8 @@ import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
 
 /**
- * Reads the relationships that a path can follow from many nodes. A page has those of several
- * nodes, because the processor can then wait for the memory of several lists at the same time.
+ * Expands the frontier of a breadth-first search. A page holds the adjacency lists of several
+ * nodes, so that the CPU overlaps their cache misses (memory-level parallelism).
  */
 final class FrontierWalk {
     private static final int PAGE = 128;

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches paths between two nodes in the order of their length. A search from the end finds the
- * distance of every node that a path could use. Then partial paths grow from the start, and those
- * that cannot reach the end in time are dropped.
+ * Enumerates the paths between two nodes by increasing length. A backward breadth-first search
+ * labels nodes with their distance to the target. Partial paths then grow from the source, and are
+ * pruned when that distance exceeds the remaining length.
  */
 final class PathSearch {
     private static final int PARTIAL_PATH = 64;

@@ -24,7 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows all paths of a length in a range, depth first. No path uses a relationship twice.
+ * Enumerates all trails with a length in a range, by depth-first search. A trail uses no
+ * relationship twice.
  *
  * @param relationships the slot that gets the list of relationships
  * @param into whether the last node is known already

@@ -1,4 +1,7 @@
-/** The steps that follow paths of any length. */
+/**
+ * The path operators: variable-length expansion by depth-first search, and shortest paths by
+ * breadth-first search.
+ */
 @NullMarked
 package dev.hedgerow.cypher.path;
 

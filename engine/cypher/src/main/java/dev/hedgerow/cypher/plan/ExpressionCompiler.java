@@ -49,7 +49,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Translates expressions into evaluators. */
+/** Compiles expressions into trees of evaluators (closure generation: Feeley and Lapalme, 1987). */
 final class ExpressionCompiler {
     /** The work for an expression, in steps of the budget. */
     private static final int EXPRESSION_STEPS = 16;

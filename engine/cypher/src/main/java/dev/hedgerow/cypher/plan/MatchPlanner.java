@@ -45,9 +45,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the patterns of a {@code MATCH}. It begins at the node with the fewest candidates and then
- * always follows the relationship that adds the fewest rows. Conditions are checked as soon as
- * their variables are known.
+ * Plans the patterns of a {@code MATCH} by greedy join ordering (as in Fegaras, "A New Heuristic
+ * for Optimizing Large Queries", 1998, but left-deep). It starts at the node with the lowest
+ * estimated cardinality, and always expands the relationship with the lowest fan-out. Predicates
+ * are pushed down to the first step that binds their variables.
  */
 final class MatchPlanner {
     /** Hidden name of a single relationship of a path. */

@@ -1,4 +1,7 @@
-/** Translates a checked query into steps, and expressions into evaluators. */
+/**
+ * The planner: translates an analysed query into physical steps, with greedy join ordering and
+ * predicate pushdown, and compiles expressions into evaluators.
+ */
 @NullMarked
 package dev.hedgerow.cypher.plan;
 

@@ -1,4 +1,4 @@
-/** Procedures: named sources of rows for {@code CALL}. */
+/** The built-in procedures: table-valued functions for {@code CALL}. */
 @NullMarked
 package dev.hedgerow.cypher.procedure;
 

@@ -1,5 +1,5 @@
 /**
- * Checks a query before it runs: names, types as far as they are known, and places of aggregates.
+ * Semantic analysis: name resolution, scopes, static type checks and the placement of aggregates.
  */
 @NullMarked
 package dev.hedgerow.cypher.semantic;

@@ -1,7 +1,7 @@
 /**
- * Dates, times and durations: reading texts and maps, components, truncation and arithmetic. Values
- * are LocalDate, LocalTime, OffsetTime, LocalDateTime, ZonedDateTime and {@link
- * dev.hedgerow.cypher.DurationValue}.
+ * Temporal values (openCypher CIP2015-08-06, ISO 8601): parsing from strings and maps, components,
+ * truncation and arithmetic. Values are LocalDate, LocalTime, OffsetTime, LocalDateTime,
+ * ZonedDateTime and {@link dev.hedgerow.cypher.DurationValue}.
  */
 @NullMarked
 package dev.hedgerow.cypher.temporal;

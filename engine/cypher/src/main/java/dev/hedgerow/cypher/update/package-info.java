@@ -1,6 +1,6 @@
 /**
- * The steps that change the graph. Each reads all of its input before its first change, so that a
- * clause never sees half of its own effect.
+ * The write operators. Each is eager: it consumes its whole input before its first change, so that
+ * a clause never sees part of its own effect (the Halloween problem).
  */
 @NullMarked
 package dev.hedgerow.cypher.update;

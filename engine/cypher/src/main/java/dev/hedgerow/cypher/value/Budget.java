@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of one query: its deadline and the memory for rows that operators keep. Work that
- * depends on the size of data calls {@link #step()}, so that a query stops soon after its deadline.
+ * The resource limits of one query: its deadline, and the memory for buffered rows. Cancellation is
+ * cooperative: every loop whose length depends on the data calls {@link #step()}.
  */
 public final class Budget {
     private static final int STEPS = 1 << 12;

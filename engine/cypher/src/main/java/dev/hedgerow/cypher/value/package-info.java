@@ -1,4 +1,7 @@
-/** Comparison, order, arithmetic and text forms of values, with the rules of openCypher. */
+/**
+ * The semantics of values: equality in three-valued logic, comparability and orderability
+ * (openCypher CIP2016-06-14), arithmetic and string conversion.
+ */
 @NullMarked
 package dev.hedgerow.cypher.value;
 

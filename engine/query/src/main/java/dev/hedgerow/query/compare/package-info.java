@@ -1,4 +1,4 @@
-/** Compares two results of a query row by row. */
+/** Diffs the results of one query on two versions of a graph. */
 @NullMarked
 package dev.hedgerow.query.compare;
 

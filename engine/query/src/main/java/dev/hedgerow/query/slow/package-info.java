@@ -1,4 +1,4 @@
-/** Parts of the statistics of queries. */
+/** Query statistics: latency histograms, and query fingerprints with literals removed. */
 @NullMarked
 package dev.hedgerow.query.slow;
 

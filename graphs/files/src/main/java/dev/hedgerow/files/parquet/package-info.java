@@ -1,4 +1,4 @@
-/** Reads Parquet files with Hardwood, which needs no Hadoop. */
+/** Reads Apache Parquet files through Hardwood, which needs no Hadoop. */
 @NullMarked
 package dev.hedgerow.files.parquet;
 

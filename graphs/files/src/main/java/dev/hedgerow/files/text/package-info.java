@@ -1,4 +1,4 @@
-/** Readers of CSV and JSONL files. */
+/** Readers of CSV (RFC 4180, through FastCSV) and JSON Lines (through Jackson). */
 @NullMarked
 package dev.hedgerow.files.text;
 

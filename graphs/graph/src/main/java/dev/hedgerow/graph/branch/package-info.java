@@ -1,4 +1,7 @@
-/** Branches, their retention and their history. */
+/**
+ * The life cycle of branches: creation at a fork point, the commit log, and the protection of their
+ * history from garbage collection.
+ */
 @NullMarked
 package dev.hedgerow.graph.branch;
 

@@ -1,6 +1,6 @@
 /**
- * Large loads: rows are sorted on disk and checked in the order of their keys, so that memory does
- * not depend on their number.
+ * Bulk loads of graphs. Rows are sorted externally and validated by merge joins with the stored
+ * rows, so that memory does not depend on their number.
  */
 @NullMarked
 package dev.hedgerow.graph.load;

@@ -33,9 +33,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The merge base of two branches: the newest states that both contain, found through all branches
- * as git does. Several such states are merged with each other first, as in git's recursive
- * strategy.
+ * The merge base of two branches: their best common ancestors in the commit DAG, as in {@code git
+ * merge-base}. After a criss-cross merge there are several, which are first merged into a virtual
+ * base, as in Git's recursive strategy.
  */
 public final class MergeBase {
     /** The maximum recursion depth for merging several bases. */

@@ -23,8 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges one node or edge property by property, and collects the conflicts. It keeps one page of
- * them, ordered by id, and counts all.
+ * The three-way merge of one node or edge, property by property: the side that differs from the
+ * base wins, and two different changes conflict (Mens, "A State-of-the-Art Survey on Software
+ * Merging", TSE 2002). It counts all conflicts and keeps one page of them, ordered by id.
  */
 final class ThreeWayMerge {
 

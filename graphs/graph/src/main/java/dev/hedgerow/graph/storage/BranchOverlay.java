@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A branch with its ancestors: its own rows over those of the ancestors at the fork points. A
- * tombstone, which is an entry with an empty value, hides the rows below it.
+ * A copy-on-write view of a branch: its own rows over those of its ancestors as of the fork points,
+ * like the layers of a union file system. A tombstone, an entry with an empty value, hides the rows
+ * below it.
  */
 @SuppressWarnings("MutablePublicArray") // a value of the store, which is never modified
 public final class BranchOverlay {

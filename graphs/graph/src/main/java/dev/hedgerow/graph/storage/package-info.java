@@ -1,4 +1,4 @@
-/** Keys and codecs of everything a graph stores, and reads of a branch over its ancestors. */
+/** The key layout and codecs of a graph, and copy-on-write reads of a branch over its ancestors. */
 @NullMarked
 package dev.hedgerow.graph.storage;
 

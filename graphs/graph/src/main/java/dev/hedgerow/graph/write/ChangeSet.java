@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending changes of a request: every node and edge that it touched, before and after. Nothing
- * is written until all changes are valid.
+ * The write set of a request: the before and after image of every node and edge that it touched.
+ * Constraints are deferred, and nothing is written until all changes are valid.
  */
 public final class ChangeSet {
     private final Schema schema;

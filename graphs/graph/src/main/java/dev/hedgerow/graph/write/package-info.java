@@ -1,6 +1,6 @@
 /**
- * Small commits: rows are parsed, applied to a change set, checked as a whole and written in one
- * transaction.
+ * The transactional write path: rows are parsed, applied to a change set, checked against the
+ * constraints as a whole (deferred checking), and written in one transaction.
  */
 @NullMarked
 package dev.hedgerow.graph.write;

@@ -1,4 +1,4 @@
-/** Profiles of columns: how values are written, which are null, and whether they repeat. */
+/** Column profiling: the formats, null markers and uniqueness of each column, found in one pass. */
 @NullMarked
 package dev.hedgerow.imports.column;
 

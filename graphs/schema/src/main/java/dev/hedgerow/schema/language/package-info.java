@@ -1,5 +1,6 @@
 /**
- * The schema language: parser, checks, printer, stored form and comparison.
+ * The schema language: lexer, recursive-descent parser, semantic checks, printer, stored form and
+ * diff.
  *
  * <pre>
  * file        := (interface | node | edge)*
@@ -22,9 +23,9 @@
  * node, {@code @card(out: 0..1, in: 1..)} both directions. Comments are {@code //} to the end of
  * the line and {@code /*} to {@code *}{@code /}.
  *
- * <p>The text becomes tokens ({@code Lexer}), a syntax tree ({@code Parser}) and a schema with
- * numbers from 1 ({@code SchemaCompiler}). The errors of all three are reported together. {@code
- * SchemaDiff} keeps the numbers of types and properties that a schema shares with its predecessor.
+ * <p>The text becomes tokens ({@code Lexer}), a syntax tree ({@code Parser}) and a schema with ids
+ * from 1 ({@code SchemaCompiler}). The errors of all three are reported together. {@code
+ * SchemaDiff} keeps the ids of types and properties that a schema shares with its predecessor.
  */
 @NullMarked
 package dev.hedgerow.schema.language;

@@ -1,9 +1,9 @@
 /**
- * Values of properties: parsed from raw rows with exact types, converted to JSON, and encoded in
- * stored rows and keys.
+ * Property values: strict parsing from raw rows, conversion to JSON, and the encoding in rows and
+ * keys.
  *
  * <p>A stored row is a tuple of pairs, {@code number of the property, element}, sorted by number.
- * Properties without a value are left out. Elements:
+ * Null properties are omitted. Elements:
  *
  * <pre>
  * String, enum, Uuid, Bool    themselves          Decimal    the unscaled integer
@@ -15,7 +15,7 @@
  * null (only where a default would be taken otherwise)       null
  * </pre>
  *
- * <p>Keys contain the same elements, which sort like the values.
+ * <p>Keys contain the same elements, whose encoding preserves order.
  */
 @NullMarked
 package dev.hedgerow.schema.value;

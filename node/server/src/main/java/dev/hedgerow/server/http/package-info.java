@@ -1,6 +1,6 @@
 /**
- * HTTP server without knowledge of graphs: routes, calls, responses, limits, problem documents and
- * shutdown.
+ * The HTTP server, which knows nothing of graphs: routing, streaming responses, limits, problem
+ * documents and graceful shutdown.
  *
  * <p>A {@link dev.hedgerow.server.http.Route} maps a method and a path to a {@link
  * dev.hedgerow.server.http.Handler}. It converts a {@link dev.hedgerow.server.http.Call} to a
@@ -16,8 +16,8 @@
  *       write of the response fails, and the exception ends the handler.
  *   <li>A {@link dev.hedgerow.server.http.limit.Quota} limits running calls and the memory for
  *       bodies and large responses, for the node, each token and each tenant.
- *   <li>During shutdown, new calls are refused with {@code shutting_down}, running calls can finish
- *       within the grace period, and event streams end.
+ *   <li>During shutdown, new calls are rejected with {@code shutting_down}, running calls can
+ *       finish within the grace period, and event streams end.
  * </ul>
  */
 @NullMarked

@@ -1,9 +1,10 @@
 /**
- * Imports of files that a browser sends. The module {@code imports} makes the proposal, as for
+ * Imports of files that the console uploads. The module {@code imports} makes the proposal, as for
  * {@code hedgerow import}.
  *
- * <p>The files of an import are in a folder below {@code uploads}, which the node empties when it
- * starts. The browser keeps its files too, and sends them again to a node that does not have them.
+ * <p>The files of an import are in a directory below {@code uploads}, which the node empties when
+ * it starts. The browser keeps its files too, and uploads them again to a node that does not have
+ * them.
  */
 @NullMarked
 package dev.hedgerow.server.imports;

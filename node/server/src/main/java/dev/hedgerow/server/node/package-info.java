@@ -1,19 +1,19 @@
 /**
- * A node: its configuration, its identity, and the order in which its components start and stop.
- * Components are created with {@code new}, from the bottom up.
+ * The composition root of a node: configuration, identity, and the order in which components start
+ * and stop. Components are created with {@code new}, from the bottom up.
  *
- * <p>The data folder:
+ * <p>The data directory:
  *
  * <pre>
  * store/      all data
- * volumes/    the volumes of this node, a folder each
+ * volumes/    the volumes of this node, a directory each
  * token       the administrator's access token, readable by the owner only
  * logs/       rotated log files
  * uploads/    files of forms while they are read, and rows of loads while they are sorted
  * libraries/  native libraries, unpacked once
- * scratch/    the temporary folder of the process, emptied at each start
+ * scratch/    the temporary directory of the process, emptied at each start
  * node.json   the address of the node, while it runs
- * restored    a mark in a restored folder, until its first start
+ * restored    a mark in a restored directory, until its first start
  * </pre>
  */
 @NullMarked

@@ -1,6 +1,6 @@
 /**
- * Sessions of browsers. The console exchanges an access token or a one-time code for a cookie, so
- * that no script and no file of the browser has the token.
+ * Browser sessions. The console exchanges an access token or a one-time code for an HttpOnly cookie
+ * (RFC 6265), so that the token is in no script and no browser storage.
  */
 @NullMarked
 package dev.hedgerow.server.session;

@@ -1,6 +1,6 @@
 /**
- * Health, readiness, version, metrics, the OpenAPI document and the console. They need no token,
- * except for the data that the console gets from {@code /v1}.
+ * Liveness and readiness probes, the version, Prometheus metrics, the OpenAPI document and the
+ * console's static files. None needs a token; the console gets its data from {@code /v1}.
  */
 @NullMarked
 package dev.hedgerow.server.status;

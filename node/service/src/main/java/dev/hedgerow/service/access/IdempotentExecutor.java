@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Executes an action once for each idempotency key. The transaction of the action also stores its
- * name and result. A repeated request gets this result.
+ * Executes an action at most once per idempotency key (IETF draft "The Idempotency-Key HTTP Header
+ * Field"). The action's transaction also records its name and result, which a retry gets instead.
  */
 public final class IdempotentExecutor {
     private static final Subspace SERVICE = new Subspace(20, "service");

@@ -1,4 +1,4 @@
-/** Authorization and idempotent execution, which every use case goes through. */
+/** Authorization and idempotent execution, through which every use case passes. */
 @NullMarked
 package dev.hedgerow.service.access;
 

@@ -1,6 +1,6 @@
 /**
- * Operations that the use cases start: schema migrations of one or many graphs, the removal of
- * graphs, and the replacement of instances.
+ * The durable operations that use cases start: schema migrations of one or many graphs, graph
+ * removal, and instance replacement.
  */
 @NullMarked
 package dev.hedgerow.service.job;

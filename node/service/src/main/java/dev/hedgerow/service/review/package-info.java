@@ -1,5 +1,6 @@
 /**
- * Stores reviews and computes what their merges would do; reads the queries of a graph.
+ * Reviews, the counterpart of pull requests: their stored form, the preview of their merges, and
+ * the stored queries that serve as checks.
  *
  * <p>Key {@code (review, graph, id)} in the subspace of this module; value {@code (from, into,
  * message, author, created, commit of from, state, ended by, ended, merge commit, title, returned

@@ -1,4 +1,4 @@
-/** Finds the graphs and rows that a change applies to. */
+/** Selects the graphs and rows that a bulk change applies to. */
 @NullMarked
 package dev.hedgerow.service.search;
 

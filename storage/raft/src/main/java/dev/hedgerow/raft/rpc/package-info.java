@@ -1,6 +1,6 @@
 /**
- * The messages of Apache Ratis as requests of a {@link dev.hedgerow.consensus.PeerTransport}. The
- * bodies are the protocol buffers of Ratis.
+ * The Raft RPCs of Apache Ratis over a {@link dev.hedgerow.consensus.PeerTransport}. The bodies are
+ * Ratis' Protocol Buffers.
  */
 @NullMarked
 package dev.hedgerow.raft.rpc;

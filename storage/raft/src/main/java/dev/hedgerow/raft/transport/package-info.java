@@ -1,9 +1,9 @@
 /**
- * Requests between the nodes of a cluster, over TCP with mutual TLS 1.3.
+ * RPC between the nodes of a cluster, over TCP with mutual TLS 1.3 (RFC 8446).
  *
- * <p>A connection has one request at a time. The caller's thread writes it and reads the answer,
- * and the other node has a thread for each connection. So no message passes from one thread to
- * another, and a large message delays no other one. The certificate names the sender.
+ * <p>Connections are pooled and not multiplexed. The caller's thread writes the request and reads
+ * the response, and the peer has a thread per connection. So there is no handoff between threads
+ * and no head-of-line blocking behind a large message. The certificate identifies the sender.
  *
  * <pre>
  * frame    [4 B length][request or answer]
@@ -11,7 +11,8 @@
  * answer   0 [body], or 1 [2 B length][failure][message]
  * </pre>
  *
- * <p>The name of the application protocol in the handshake (ALPN) has the version of this format.
+ * <p>The name of the application protocol in the handshake (ALPN, RFC 7301) carries the version of
+ * this format.
  */
 @NullMarked
 package dev.hedgerow.raft.transport;

@@ -1,4 +1,7 @@
-/** Backups: files of the store at one timestamp, with a manifest of checksums. */
+/**
+ * Online backups: a consistent copy of the store's files at one timestamp, with a manifest of
+ * checksums.
+ */
 @NullMarked
 package dev.hedgerow.store.backup;
 

@@ -9,8 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Gets read timestamps for all transactions of this node. One request is in flight at a time. It
- * serves the transactions that began before it was sent, and no others.
+ * Batches the requests for read timestamps of all transactions on this node, like batched ReadIndex
+ * in Raft (Ongaro's dissertation, section 6.4). One request is in flight at a time. For
+ * linearizability, it serves only transactions that began before it was sent.
  */
 final class ReadTimestamps {
     private static final Duration PAUSE = Duration.ofMillis(5);

@@ -20,11 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Issues the timestamps of all groups while this node leads the system group. So a write that
- * begins after another one was acknowledged has a later timestamp, whatever the clocks say (K16).
+ * The timestamp oracle (Peng and Dabek, "Percolator", OSDI 2010, section 2.3). It issues the
+ * timestamps of all groups while this node leads the system group, so a write that begins after
+ * another was acknowledged has a later timestamp, regardless of clock skew (K16).
  *
- * <p>Other groups get timestamps only up to a bound that is in the log, and the next oracle starts
- * after it. The system group needs no bound, because its log has its timestamps.
+ * <p>Other groups get timestamps only up to a high-water mark that is in the log, and the next
+ * oracle starts above it. The system group needs none, because its log contains its timestamps.
  */
 final class TimestampOracle {
     /**

@@ -17,13 +17,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues in which the transactions of one node take turns at keys that they read and write. Without
- * them, the next transaction of the last winner commits while the losers back off.
+ * Prevents starvation within a node: FIFO queues for transactions that contend for a hot key.
+ * Without them, the last winner's next transaction commits while the losers back off.
  *
- * <p>A transaction enters a queue after several conflicts, or if its commit would overtake the
- * queue. It waits only for lower ticket numbers, so waits have no cycles. A turn has a time limit,
+ * <p>A transaction joins a queue after several conflicts, or if its commit would overtake the
+ * queue. It waits only for lower tickets, so the wait-for graph is acyclic. A turn has a timeout,
  * because a function can wait for another transaction. A transaction that finds the queues full, or
- * has used half of its time, continues without turns. Isolation does not depend on the queues.
+ * has used half of its time, bypasses them. Isolation does not depend on the queues.
  */
 final class ConflictQueues {
     private static final int KEYS_MAX = 128;

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The newest write of each key, back to a limit. A transaction with an older snapshot runs again.
+ * Recent write history for optimistic concurrency control, like FoundationDB's resolver: the last
+ * commit timestamp of each key. The history is bounded, and a transaction with an older snapshot is
+ * retried.
  */
 final class ConflictWindow {
     private static final int RANGES_MAX = 1_024;

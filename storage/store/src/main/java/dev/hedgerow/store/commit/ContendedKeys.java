@@ -12,12 +12,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the nodes of a cluster turns at keys that all of them read and write. Without turns, a
- * writer on the leader always commits while the transaction of another node is on its way.
+ * Prevents starvation between nodes at hot keys. Without it, a writer on the leader always commits
+ * while the transaction of another node is still in transit.
  *
  * <p>A node that has lost several conflicts on a key reserves it until its next commit. The oldest
- * reservation wins, so two of them cannot block each other. A reservation only causes conflicts,
- * and never for blind writes. The sequencer's thread owns this state.
+ * reservation wins, as in wait-die (Rosenkrantz et al., TODS 1978), so two cannot block each other.
+ * A reservation only causes conflicts, and never for blind writes. Confined to the sequencer's
+ * thread.
  */
 final class ContendedKeys {
     private static final int KEYS_MAX = 1_024;

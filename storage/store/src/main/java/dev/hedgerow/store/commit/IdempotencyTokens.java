@@ -18,8 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores idempotency tokens as rows. A transaction reads its token before the function runs and
- * writes it together with the effect, so two attempts with one token conflict.
+ * Exactly-once effects under retries. A transaction reads its token before the function runs and
+ * writes it atomically with the effect, so two attempts with one token conflict, and the later one
+ * returns the recorded result.
  */
 public final class IdempotencyTokens {
     private static final Subspace TOKENS = new Subspace(1, "tokens");

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which proposals enter the next entry of a group. Those that meet an intent wait in the
- * order of their priority and arrival, so blind writes still have no conflicts.
+ * The lock table of a Raft group: decides which proposals enter the next log entry. Those that meet
+ * an intent wait in order of priority and arrival, so blind writes still never abort.
  *
- * <p>A transaction prepares in descending order of the groups. So it waits only for transactions
- * that need lower groups, and there is no deadlock. The sequencer's thread owns this state.
+ * <p>A transaction prepares in descending order of groups and waits only for transactions that need
+ * lower ones, so resource ordering prevents deadlock. Confined to the sequencer's thread.
  */
 final class LockQueue {
     /**

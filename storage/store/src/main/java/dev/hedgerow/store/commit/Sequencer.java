@@ -18,18 +18,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the order of transactions. It takes all transactions that arrived while the previous
- * entry was written, validates them one after the other, gives each accepted one a timestamp, and
- * proposes them as one entry.
+ * The single thread that serializes the commits of a Raft group. It drains the transactions that
+ * arrived while the previous entry was written, validates each, assigns commit timestamps, and
+ * proposes the batch as one log entry (group commit).
  *
- * <p>It validates against everything that was accepted before, also in the same entry, so accepted
- * transactions are serializable in timestamp order. Readers see an entry when it is durable, and
- * after that the callers get their outcomes.
+ * <p>Validation is backward-oriented optimistic concurrency control (Härder, "Observations on
+ * Optimistic Concurrency Control Schemes", 1984): a read set is checked against everything accepted
+ * earlier, also within the batch. So timestamp order is a serial order. An entry becomes visible
+ * once it is durable, and only then do callers get their outcomes.
  *
- * <p>If the log fails, the outcome of the entry is unknown, and its callers get {@link
- * Failure#OUTCOME_UNKNOWN}. After a full disk, the log reports the outcome as soon as there is
- * space, and transactions are refused until then. After any other failure the sequencer stops, and
- * reads continue.
+ * <p>If the log fails, the entry is in doubt and its callers get {@link Failure#OUTCOME_UNKNOWN}.
+ * After a full disk, transactions are rejected until there is space and the log has resolved the
+ * entry. After any other failure the sequencer stops, and reads continue.
  */
 public final class Sequencer {
     private static final int QUEUE_MAX = 16_384;

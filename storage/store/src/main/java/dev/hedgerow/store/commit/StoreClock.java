@@ -8,18 +8,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the time of the store. Commit timestamps, deadlines, schedules, leases and expiry all
+ * The store's monotonic wall clock. Commit timestamps, deadlines, schedules, leases and expiry all
  * come from it, so that a wrong wall clock has the same, bounded effect on each of them.
  *
  * <p>The time never goes back. It advances with the monotonic clock and is corrected by the wall
  * clock:
  *
  * <ul>
- *   <li>If the wall clock is ahead by at most {@link #STEP_MAX}, the time follows at once.
+ *   <li>If the wall clock is ahead by at most {@link #STEP_MAX}, the time steps forward at once.
  *   <li>If it is ahead by more, the time follows after the wall clock was ahead for {@link
  *       #CONFIRMED}. A shorter error has no effect. An error of the clock never shortens a period
  *       of ten minutes.
- *   <li>If it is behind, the time runs a tenth slower until both agree.
+ *   <li>If it is behind, the time slews, running 10 % slower, until both agree.
  * </ul>
  */
 public final class StoreClock implements InstantSource {

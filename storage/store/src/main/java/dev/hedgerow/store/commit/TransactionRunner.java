@@ -24,7 +24,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs functions as transactions and retries them after conflicts. */
+/**
+ * The retry loop of transactions: runs a function on a snapshot, submits its read and write sets,
+ * and backs off after a conflict.
+ */
 public final class TransactionRunner {
     private static final Duration BACKOFF_MAX = Duration.ofMillis(50);
 

@@ -1,7 +1,8 @@
 /**
- * Decides which transactions commit. The sequencer validates the reads and writes of a batch, gives
- * each transaction a timestamp, proposes the batch to the log and reports the verdict to each
- * caller.
+ * Optimistic concurrency control (Kung and Robinson, TODS 1981). The sequencer validates the read
+ * sets of a batch against recent writes, assigns commit timestamps, proposes the batch as one log
+ * entry, and reports each outcome to its caller. It combines the sequencer and the resolver of
+ * FoundationDB (Zhou et al., SIGMOD 2021, section 2.4).
  */
 @NullMarked
 package dev.hedgerow.store.commit;

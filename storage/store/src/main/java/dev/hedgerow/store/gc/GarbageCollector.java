@@ -24,10 +24,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes what no readable timestamp shows: old versions, tombstones, expired idempotency tokens
- * and rows of abandoned loads. A thread scans all keys in small steps. Each step is one batch that
- * also stores the position of the next, so a crash costs one step. The thread uses at most a tenth
- * of the time.
+ * The MVCC garbage collector: removes versions that no snapshot can read, tombstones, expired
+ * idempotency tokens and the rows of abandoned bulk loads. A background thread sweeps all keys
+ * incrementally. Each step is one write batch that includes the sweep's cursor, so a crash costs
+ * one step. The thread's duty cycle is at most 10 %.
  */
 public final class GarbageCollector {
     private static final Logger LOG = System.getLogger("dev.hedgerow.store");

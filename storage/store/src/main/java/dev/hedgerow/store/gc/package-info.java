@@ -1,4 +1,7 @@
-/** Deletes versions that no readable timestamp shows. */
+/**
+ * MVCC garbage collection: advances the retention horizon, and removes versions that no snapshot
+ * can read.
+ */
 @NullMarked
 package dev.hedgerow.store.gc;
 

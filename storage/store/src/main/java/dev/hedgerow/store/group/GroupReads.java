@@ -21,9 +21,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Serves reads of all groups from this node's replica. A reader confirms a group when it first
- * needs it, at the timestamp that it has already (K19). Up to the closed timestamp of a group, this
- * needs no request.
+ * Follower reads: serves all groups from this node's replica. A reader confirms a group lazily, at
+ * the timestamp that it already has (K19). Up to the group's closed timestamp this needs no RPC
+ * (Taft et al., "CockroachDB", SIGMOD 2020, section 3.5).
  */
 public final class GroupReads {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);

@@ -27,12 +27,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Finishes the transactions of failed coordinators, advances the resolved timestamp of this node,
- * and deletes records that no intent needs. Every node runs it, and an idle one sends nothing.
+ * Resolves the intents of failed coordinators, advances this node's resolved timestamp, and deletes
+ * transaction records that no intent refers to. Every node runs it, and an idle one sends nothing.
  *
- * <p>A transaction has committed if its record exists. Otherwise a write conflict on the key of the
- * record aborts it, because its commit reads this key. A slow coordinator then runs its transaction
- * again.
+ * <p>As in Percolator (Peng and Dabek, OSDI 2010, section 2.2), one key decides: a transaction has
+ * committed if its record exists. Otherwise a write conflict on the record's key aborts it, because
+ * its commit reads that key. A coordinator that was only slow then retries its transaction.
  */
 public final class IntentRecovery {
     private static final System.Logger LOG = System.getLogger(IntentRecovery.class.getName());

@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commits a transaction in the groups that own its keys. The node that has run the function
- * coordinates.
+ * Two-phase commit across the Raft groups that own a transaction's keys, with presumed abort (Mohan
+ * et al., "Transaction Management in the R* Distributed Database Management System", TODS 1986).
+ * The node that ran the function is the coordinator.
  *
  * <ol>
- *   <li>Each group but the lowest validates its part, and places an intent.
- *   <li>The lowest group commits its part together with the transaction record. This entry decides,
- *       and has the commit timestamp. It is the last-agent optimization (Samaras et al., "Two-Phase
- *       Commit Optimizations", 1993).
+ *   <li>Prepare: each group but the lowest validates its part, and writes an intent.
+ *   <li>Commit: the lowest group commits its part together with the transaction record. This entry
+ *       is the commit point, and has the commit timestamp. It is the last-agent optimization
+ *       (Samaras et al., "Two-Phase Commit Optimizations", 1993).
  *   <li>The caller gets the outcome, and the other groups resolve their intents.
  * </ol>
  *

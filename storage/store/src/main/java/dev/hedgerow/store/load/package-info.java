@@ -1,5 +1,6 @@
 /**
- * Bulk loads: rows are sorted on disk, written outside the log and published by one transaction.
+ * Bulk loads: rows are sorted externally, ingested as SST files outside the commit log, and
+ * published atomically by one transaction.
  */
 @NullMarked
 package dev.hedgerow.store.load;

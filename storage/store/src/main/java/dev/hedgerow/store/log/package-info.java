@@ -1,6 +1,6 @@
 /**
- * The log of commits: one entry for each batch of transactions, written with its rows as one synced
- * batch.
+ * The commit log. Each entry is a group commit (DeWitt et al., SIGMOD 1984): a batch of
+ * transactions whose rows are written with one fsync.
  */
 @NullMarked
 package dev.hedgerow.store.log;

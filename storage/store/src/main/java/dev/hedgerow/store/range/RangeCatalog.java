@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Routes keys to groups. Reads, writes and the checks of leaders all use it (K10).
+ * The range directory: maps key ranges to Raft groups. Reads, writes and the ownership checks of
+ * leaders all route through it (K10).
  *
  * <p>The rows of the store itself belong to the system group, with two exceptions. An idempotency
  * token belongs to the group of its home key (K18), and a transaction record names its group.

@@ -1,4 +1,7 @@
-/** The catalog that assigns ranges of keys to Raft groups. */
+/**
+ * Range partitioning: the catalog that assigns key ranges to Raft groups, and the participants of a
+ * transaction.
+ */
 @NullMarked
 package dev.hedgerow.store.range;
 

@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The state of the store on this node. It applies the entries of each group in their order: it
- * stores the rows of an entry together with its position, updates the caches, and then makes the
- * entry visible. One thread at a time applies entries; any thread reads.
+ * The replicated state machine on this node. It applies the entries of each Raft group in log
+ * order: it writes an entry's rows atomically with the applied index, updates the caches, and then
+ * makes the entry visible. One thread at a time applies entries; any thread reads.
  */
 public final class Replica implements AutoCloseable {
     private final Storage storage;

@@ -1,4 +1,7 @@
-/** The state of the store on one node, which the entries of the log change. */
+/**
+ * The replicated state machine: one node's copy of the store, to which log entries are applied in
+ * order.
+ */
 @NullMarked
 package dev.hedgerow.store.replica;
 

@@ -1,4 +1,7 @@
-/** Parts of the external merge sort: the sort buffer, temporary runs, and their merge. */
+/**
+ * The parts of the external merge sort (Knuth, TAOCP volume 3, section 5.4): the sort buffer,
+ * spilled runs, and their k-way merge.
+ */
 @NullMarked
 package dev.hedgerow.store.sort;
 

@@ -36,11 +36,12 @@ import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
 /**
- * RocksDB with one column family and a write-ahead log that is synced with every batch. One budget
- * limits the native memory for cached blocks and write buffers.
+ * The storage engine on RocksDB (Dong et al., "RocksDB: Evolution of Development Priorities",
+ * 2021), with one column family and an fsync of the write-ahead log for every batch. One budget
+ * bounds the native memory of block cache and memtables.
  *
- * <p>Every block has a checksum. A wrong one stops the storage permanently. A full disk stops
- * writes, and RocksDB resumes them some seconds after there is space again.
+ * <p>Every block has a checksum, and a mismatch stops the storage permanently. A full disk stops
+ * writes, which RocksDB resumes some seconds after there is space again.
  */
 public final class RocksStorage implements Storage {
     /** The name of a file that marks a folder in which a store was opened. */

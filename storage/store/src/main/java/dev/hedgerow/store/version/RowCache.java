@@ -13,11 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of the newest versions of recently read keys. A value in the cache is never older than what
- * a reader may see: every commit updates the cache before it is visible, and a reader adds a value
- * only if no commit changed the same segment since its timestamp.
+ * A write-through cache of the newest versions of recently read keys. It is never stale: every
+ * commit updates it before becoming visible, and a reader fills an entry only if no commit has
+ * changed the same segment since the reader's timestamp.
  *
- * <p>The cache also has entries for keys that do not exist. A published bulk load clears the cache.
+ * <p>Absent keys are cached too (negative caching). Publishing a bulk load clears the cache.
  */
 public final class RowCache {
     /** A power of two; each segment has its own lock. */

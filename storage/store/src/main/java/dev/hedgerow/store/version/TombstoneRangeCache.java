@@ -17,9 +17,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of tombstone ranges. A scan that meets many consecutive deleted keys records the range, so
- * that later scans skip it in one step. Deleted rows stay until their retention ends; without the
- * cache, each reader of the front of a queue would scan all of them.
+ * Lets scans skip runs of MVCC tombstones, which slow down queues in every LSM store. A scan that
+ * meets many consecutive deleted keys records the range, so that later scans skip it in one step.
+ * Deleted rows stay until their retention ends; without the cache, each reader of the front of a
+ * queue would scan all of them.
  *
  * <p>A range is valid for every timestamp from the one at which it was seen. Every put passes
  * through the cache. A put into a range splits it before the put is stored. A scan reports a range
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Adjacent ranges are merged if they have similar ages or are both some seconds old. This keeps
  * their number small.
  *
- * <p>The cache is stored at intervals, so that a restart has it. Before a put into a stored range,
- * all stored ranges are deleted.
+ * <p>The cache is checkpointed periodically, to survive a restart. Before a put into a stored
+ * range, all stored ranges are deleted.
  */
 public final class TombstoneRangeCache {
     private static final int STRETCHES_MAX = 512;

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the newest versions up to a timestamp, with a cursor that stays open until the reader is
- * closed.
+ * An MVCC snapshot read: returns the newest version of each key at or before a timestamp. Its
+ * storage cursor stays open until the reader is closed.
  */
 public final class VersionedReader implements Reader, AutoCloseable {
     /** The number of older versions that are skipped one by one. After that, a seek is cheaper. */

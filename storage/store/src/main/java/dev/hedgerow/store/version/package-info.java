@@ -1,6 +1,6 @@
 /**
- * Reads of versioned rows: scans at a timestamp, caches of recent rows and of deleted ranges, and
- * the timestamps that must stay readable.
+ * The MVCC read path: point reads and scans at a timestamp, the row cache, the cache of tombstone
+ * ranges, and the open snapshots that hold back garbage collection.
  */
 @NullMarked
 package dev.hedgerow.store.version;

@@ -1,4 +1,7 @@
-/** Measurements of clusters: the log and the store in three processes, and three packaged nodes. */
+/**
+ * Cluster benchmarks: throughput and latency of the log and the store in three processes, and
+ * failover of three packaged nodes.
+ */
 @NullMarked
 package dev.hedgerow.bench.cluster;
 

@@ -1,7 +1,7 @@
 /**
- * Benchmark of Cypher on a social network, after the interactive workload of the LDBC Social
- * Network Benchmark: seven short reads (IS) and fourteen complex reads (IC). Data and parameters
- * are generated here, so results cannot be compared with audited ones.
+ * Benchmark of Cypher on a social network, after the Interactive workload of the LDBC Social
+ * Network Benchmark (Erling et al., SIGMOD 2015): seven short reads (IS) and fourteen complex reads
+ * (IC). Data and parameters are generated here, so results cannot be compared with audited ones.
  */
 @NullMarked
 package dev.hedgerow.bench.ldbc;

@@ -1,12 +1,12 @@
 /**
- * A simulated cluster: nodes with wrong clocks, networks between them, and a log that they
+ * A simulated cluster: nodes with clock skew and drift, a lossy network, and a log that they
  * replicate with Raft.
  *
  * <p>{@link dev.hedgerow.simulation.cluster.SimulatedCluster} starts a program on every node. The
  * program gets a {@link dev.hedgerow.simulation.cluster.SimulatedLog} and a {@link
  * dev.hedgerow.simulation.cluster.SimulatedTransport}, which are the simulated forms of the
- * interfaces in {@code consensus}. {@link dev.hedgerow.simulation.cluster.ClusterFaults} cuts
- * networks, pauses and kills processes, starts elections, and changes the members.
+ * interfaces in {@code consensus}. {@link dev.hedgerow.simulation.cluster.ClusterFaults} partitions
+ * the network, pauses and kills processes, starts elections, and changes the membership.
  *
  * <p>{@link dev.hedgerow.simulation.cluster.Raft} is complete except for snapshots. It allows what
  * other implementations prevent with timeouts, for example an election while the leader is healthy.

@@ -3,7 +3,7 @@
  *
  * <p>Every step that commits increments a counter in the store. At the end, each recorded step must
  * have counted once, and no other step at all. Running operations register their targets, so a
- * checker detects two that exclude each other. When an operation starts, no earlier one in its
+ * checker detects violations of mutual exclusion. When an operation starts, no earlier one in its
  * queues may exclude it. At the end all operations have ended, each for a known reason.
  */
 @NullMarked

@@ -1,9 +1,9 @@
 /**
- * Simulates queries on a node that crashes, while accounts pay each other and releases are changed.
+ * Simulates queries on a node that crashes, under concurrent transfers and release changes.
  *
- * <p>Every payment leaves the sum of all accounts as it was, so a result of two commits is noticed.
- * Each result is also compared with the stored rows of its commit. The store keeps a short history,
- * so a release that it does not protect is noticed.
+ * <p>Transfers preserve the sum of all accounts, which exposes read skew. Each result is also
+ * compared with the stored rows of its commit. Retention is short, which exposes a release that is
+ * not protected from garbage collection.
  */
 @NullMarked
 package dev.hedgerow.simulation.query;

@@ -1,4 +1,7 @@
-/** Limits for clients: connections, requests in flight, buffered bytes and quotas. */
+/**
+ * Admission control and backpressure: limits on connections, in-flight requests and buffered bytes,
+ * and quotas per token and tenant.
+ */
 @NullMarked
 package dev.hedgerow.server.http.limit;
 

@@ -1,4 +1,4 @@
-/** Converts what the use cases return to the records of the API. */
+/** Maps the results of use cases to the records of the REST API. */
 @NullMarked
 package dev.hedgerow.server.rest.view;
 
