@@ -40,7 +40,7 @@ public final class BackupCommands {
 
     @Command(name = "check", description = "Check the files of a backup against their checksums")
     int check(@Parameters(paramLabel = "BACKUP") Path backup) {
-        throw LauncherCommands.needsLauncher("backup check " + backup);
+        return LauncherCommands.needsLauncher("backup check " + backup);
     }
 
     @Command(
@@ -50,6 +50,6 @@ public final class BackupCommands {
                 "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'."
             })
     int restore(@Parameters(paramLabel = "BACKUP") Path backup) {
-        throw LauncherCommands.needsLauncher("backup restore " + backup);
+        return LauncherCommands.needsLauncher("backup restore " + backup);
     }
 }

@@ -80,7 +80,7 @@ public final class ClusterCommands {
                             paramLabel = "HOST:PORT",
                             description = "Where other members reach it; default: 127.0.0.1:7421")
                     Optional<String> address) {
-        throw LauncherCommands.needsLauncher(
+        return LauncherCommands.needsLauncher(
                 "cluster init" + address.map(" --cluster-address "::concat).orElse(""));
     }
 

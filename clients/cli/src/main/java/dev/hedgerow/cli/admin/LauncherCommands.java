@@ -10,9 +10,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command
 public final class LauncherCommands {
-    /** The error for such a command if it reaches this program. */
-    static RuntimeException needsLauncher(String command) {
-        return UsageErrors.of("'%s' must be run by bin/hedgerow".formatted(command));
+    /** Fails such a command if it reaches this program. */
+    @SuppressWarnings("DoNotCallSuggester") // failing is its purpose
+    static int needsLauncher(String command) {
+        throw UsageErrors.of("'%s' must be run by bin/hedgerow".formatted(command));
     }
 
     @Command(
@@ -22,7 +23,7 @@ public final class LauncherCommands {
                 "'hedgerow up --help' lists its settings."
             })
     int up() {
-        throw needsLauncher("up");
+        return needsLauncher("up");
     }
 
     @Command(
@@ -33,6 +34,6 @@ public final class LauncherCommands {
                         + " environment. 'config reference' explains all settings."
             })
     int config(@Parameters(paramLabel = "show|reference") String action) {
-        throw needsLauncher("config " + action);
+        return needsLauncher("config " + action);
     }
 }
