@@ -73,10 +73,10 @@ final class WorkerProcess implements AutoCloseable {
             finished.complete(true);
         }
         if (lost) {
-            String reason = "the JVM exited, or was killed after %d minutes";
-            events.add(
-                    new WorkerEvent(
-                            Kind.FAILED, name, reason.formatted(CLASS_TIMEOUT.toMinutes())));
+            String reason =
+                    "the JVM exited, or was killed after %d minutes"
+                            .formatted(CLASS_TIMEOUT.toMinutes());
+            events.add(new WorkerEvent(Kind.FAILED, name, reason));
         }
         if (events.isEmpty()) {
             Files.delete(log);

@@ -2,6 +2,7 @@ package dev.hedgerow.harness.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.hedgerow.harness.LongTier;
@@ -53,7 +54,7 @@ final class RunnerTest {
     static final class SetUp {
         @BeforeAll
         static void setUp() {
-            throw new IllegalStateException("no fixture");
+            fail("no fixture");
         }
 
         @Test
