@@ -63,7 +63,11 @@ public final class DemoCommand {
                     Failure.INVALID_REQUEST,
                     "The demo runs with 1 or %d nodes, not with %d".formatted(CLUSTER, count));
         }
+        play(count, port, agent, exit);
+        return 0;
+    }
 
+    private void play(int count, int port, boolean agent, boolean exit) throws IOException {
         Path home = home();
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
@@ -94,14 +98,13 @@ public final class DemoCommand {
         terminal.out().println();
         if (keepRunning) {
             nodes.printSummary();
-            return 0;
+            return;
         }
         if (options.data.isEmpty()) {
             DurableFiles.delete(folder);
         }
         demoOutput.line(
                 "The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
-        return 0;
     }
 
     private static Path home() {
