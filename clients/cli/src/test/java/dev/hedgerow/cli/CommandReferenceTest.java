@@ -7,7 +7,7 @@ import dev.hedgerow.cli.session.HelpLayout;
 import dev.hedgerow.cli.session.Options;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Terminal;
-import dev.hedgerow.harness.GeneratedPage;
+import dev.hedgerow.harness.GeneratedFile;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,8 +62,8 @@ final class CommandReferenceTest {
             }
         }
         page.append(
-                "\n<!-- Generated from the code. './hedgerow test cli CommandReferenceTest' says how to update it. -->\n");
-        GeneratedPage.assertCurrent("docs/commands.md", page.toString());
+                "\n<!-- Generated from the code. './hedgerow test cli CommandReferenceTest -Dgenerate' updates it. -->\n");
+        GeneratedFile.assertCurrent("docs/commands.md", page.toString());
     }
 
     private static String usage(CommandLine command) {

@@ -7,7 +7,7 @@ import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.Signature;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
-import dev.hedgerow.harness.GeneratedPage;
+import dev.hedgerow.harness.GeneratedFile;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Generates the references of functions and procedures from their registries. */
 final class ReferencePagesTest {
     private static final String GENERATED =
-            "<!-- Generated from the code. './hedgerow test cypher ReferencePagesTest' says how to update it. -->\n";
+            "<!-- Generated from the code. './hedgerow test cypher ReferencePagesTest -Dgenerate' updates it. -->\n";
 
     @Test
     void functionReferenceIsCurrent() throws IOException {
@@ -36,7 +36,7 @@ final class ReferencePagesTest {
                     page.append("\n\n| function | description |\n|---|---|\n");
                     signatures.forEach(each -> page.append(row(each.text(), each.description())));
                 });
-        GeneratedPage.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
+        GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
     }
 
     @Test
@@ -61,7 +61,7 @@ final class ReferencePagesTest {
                                     fields(procedure.outputs()));
             page.append(row(signature, procedure.description()));
         }
-        GeneratedPage.assertCurrent("docs/procedures.md", page + "\n" + GENERATED);
+        GeneratedFile.assertCurrent("docs/procedures.md", page + "\n" + GENERATED);
     }
 
     @Test

@@ -1236,7 +1236,7 @@ components:
     console: {description: "The console. All of its views are one page.", content: {text/html: {schema: {type: string}}}}
     problem: {description: "The error", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
   schemas:
-    # Generated from the records in node/api: HEDGEROW_GENERATE=1 ./hedgerow test server GeneratedFilesTest
+    # Generated from the records in node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
     AccessKey:
       description: "An access key for the DynamoDB API."
       type: object

@@ -3,7 +3,7 @@ package dev.hedgerow.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.GeneratedFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
@@ -20,11 +20,7 @@ class ConfigurationTest {
 
     @Test
     void referenceIsWhatTheCodeSays() throws IOException {
-        Path checkedIn = Repository.file("docs/configuration.md");
-
-        assertThat(Files.readString(checkedIn))
-                .as("update it with: hedgerow config reference > docs/configuration.md")
-                .isEqualTo(ConfigurationPage.markdown());
+        GeneratedFile.assertCurrent("docs/configuration.md", ConfigurationPage.markdown());
     }
 
     @Test

@@ -1,51 +1,39 @@
 package dev.hedgerow.server.openapi;
 
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.GeneratedFile;
 import dev.hedgerow.harness.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The committed schemas and TypeScript types equal those generated from the records of api. */
 final class GeneratedFilesTest {
-    private static final String COMMAND =
-            "HEDGEROW_GENERATE=1 ./hedgerow test server GeneratedFilesTest";
+    private static final String COMMAND = "./hedgerow test server GeneratedFilesTest -Dgenerate";
     private static final String SCHEMAS = "\n  schemas:\n";
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    private final Path openapi =
-            Repository.file(
-                    "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml");
+    private static final String OPENAPI =
+            "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml";
 
     @Test
     void openapiSchemasMatchTheRecords() throws Exception {
-        assertCurrent(openapi, document());
+        GeneratedFile.assertCurrent(OPENAPI, document());
     }
 
     @Test
     void typeScriptTypesMatchTheSchemas() throws Exception {
-        assertCurrent(
-                Repository.file("node/console/src/main/typescript/base/api.ts"),
+        GeneratedFile.assertCurrent(
+                "node/console/src/main/typescript/base/api.ts",
                 TypeScriptTypes.of(YAML.readTree(document())));
-    }
-
-    private static void assertCurrent(Path file, String generated) throws IOException {
-        if (System.getenv("HEDGEROW_GENERATE") != null) {
-            Files.writeString(file, generated);
-        }
-        assertThat(file)
-                .as("%s is out of date; run: %s", file.getFileName(), COMMAND)
-                .hasContent(generated);
     }
 
     /** The handwritten part of the document, followed by the generated schemas. */
     private String document() throws IOException, ClassNotFoundException {
-        String committed = Files.readString(openapi);
+        String committed = Files.readString(Repository.file(OPENAPI));
         String handwritten = committed.substring(0, committed.indexOf(SCHEMAS) + SCHEMAS.length());
         var text = new StringBuilder(handwritten);
         text.append("    # Generated from the records in node/api: %s\n".formatted(COMMAND));
