@@ -94,17 +94,10 @@ public final class GraphClient {
         return transport.get(path.toString(), GraphQuery.GraphQueries.class);
     }
 
-    /**
-     * Adds or replaces a query of a branch, as one commit.
-     *
-     * @param kind {@code check}, {@code watched} or {@code saved}
-     */
+    /** Adds or replaces a query of a branch, as one commit. */
     public GraphQuery.GraphQueries saveQuery(
-            String branch, String name, String kind, String cypher) {
-        var body =
-                new GraphQuery.SaveGraphQuery(
-                        cypher, Optional.empty(), Optional.of(kind), Optional.empty());
-        return transport.put(queryPath(branch, name), body, GraphQuery.GraphQueries.class);
+            String branch, String name, GraphQuery.SaveGraphQuery query) {
+        return transport.put(queryPath(branch, name), query, GraphQuery.GraphQueries.class);
     }
 
     /** Deletes a query of a branch, as one commit. */
@@ -181,6 +174,14 @@ public final class GraphClient {
 
     public QueryResult query(Query query) {
         return transport.post(path("/query"), query, null, QueryResult.class);
+    }
+
+    /**
+     * Runs a query whose parameters and results name the types that JSON lacks, as saved queries
+     * do: {@code {"$date": "2026-01-31"}} is a date.
+     */
+    public QueryResult typedQuery(Query query) {
+        return transport.post(path("/query?values=typed"), query, null, QueryResult.class);
     }
 
     /** Runs a query whose rows are read while the node computes them; the caller closes it. */

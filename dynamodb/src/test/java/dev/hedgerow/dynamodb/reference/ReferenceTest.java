@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * Compares random requests, valid and invalid, with a model that follows the documentation and
  * shares no code with the product: results, error types and messages must be equal. Meanwhile an
  * index is created and deleted repeatedly. At the end, the stream must contain all changes of the
- * model. {@code -Dseed=N} selects one seed, {@code -Drequests=N} the number of requests; more
+ * model. {@code -Dseed=N} selects one seed, {@code -Dscale=X} scales the number of requests; more
  * follow until each kind of response has occurred.
  */
 @Timeout(600)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Compares random requests about tables with a model, valid and invalid: tables are created,
  * changed, deleted, tagged, backed up and restored. {@code -Dseed=N} selects one seed, {@code
- * -Dtable-requests=N} the number of requests; more follow until each kind of response has occurred.
+ * -Dscale=X} scales the number of requests; more follow until each kind of response has occurred.
  */
 @Timeout(600)
 final class TablesReferenceTest {

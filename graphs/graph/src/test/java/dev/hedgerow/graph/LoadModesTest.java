@@ -257,7 +257,9 @@ class LoadModesTest {
                                             .contains(
                                                     "column out with _=nmae; did you mean `name`?"),
                             second -> assertThat(second).contains("`note`; 2 more", "_=note"),
-                            third -> assertThat(third).startsWith("p.csv:4: rank: 'x'"));
+                            third ->
+                                    assertThat(third)
+                                            .startsWith("p.csv:4: rank: expected an integer"));
 
             String good = text.replace("c,x", "c,3");
             load(test, LoadRequest.Mode.MERGE, csv("Person=p.csv:_=note,_=nmae", good)).orThrow();

@@ -196,7 +196,7 @@ public final class RowUseCases {
         if (changes.isEmpty() && before.isEmpty()) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
-                    "There is no %s in %s@%s, and there was none"
+                    "There is no node %s in %s@%s, and there was none; only nodes have a history"
                             .formatted(node, open.entry().name(), branch));
         }
         return new NodeChanges(open.entry().name(), changes);

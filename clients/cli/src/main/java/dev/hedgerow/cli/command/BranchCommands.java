@@ -224,7 +224,15 @@ public final class BranchCommands {
                                         : TextFormat.plural(preview.inConflict(), "conflict")));
         preview.schema().forEach(step -> session.print("  schema: " + step));
         List<History.Change> shown = preview.changes().stream().limit(SHOWN_CHANGES).toList();
+        long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();
         if (preview.changes().size() > SHOWN_CHANGES) {
+            if (changes > preview.changes().size()) {
+                session.print(
+                        "  In the first %s of %s; the others can change other properties:"
+                                .formatted(
+                                        TextFormat.count(preview.changes().size()),
+                                        TextFormat.plural(changes, "change")));
+            }
             byProperty(preview.changes()).print(session.terminal(), "  ");
         }
         if (!shown.isEmpty()) {
@@ -237,7 +245,6 @@ public final class BranchCommands {
             session.print("The merge would be rejected:");
             preview.violations().forEach(violation -> session.print("  " + violation));
         }
-        long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();
         if (changes > shown.size()) {
             long more = changes - shown.size();
             session.print("  … and %s more".formatted(TextFormat.plural(more, "change")));

@@ -7,10 +7,15 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,10 +37,16 @@ public final class CheckCommands {
         this.session = session;
     }
 
-    /** The outcome of a check, with the first rows that violate it. */
-    record Outcome(String name, boolean passed, QueryResult violations) {}
+    /** The outcome of a check, with the first rows that violate it, or why it could not run. */
+    record Outcome(
+            String name,
+            boolean passed,
+            Optional<QueryResult> violations,
+            Optional<String> error) {}
 
-    @Command(name = "add", description = "Add a check to a branch, or replace it")
+    @Command(
+            name = "add",
+            description = "Add a check to a branch, or replace its query and keep its parameters")
     int add(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
@@ -44,10 +55,28 @@ public final class CheckCommands {
             @Option(
                             names = "--watch",
                             description = "Never fail; reviews show how the result changes")
-                    boolean watch) {
-        String kind = watch ? "watched" : CHECK;
+                    boolean watch,
+            @Option(
+                            names = {"-p", "--parameter"},
+                            paramLabel = "NAME=VALUE",
+                            description = "A parameter; the value is JSON, or else a string")
+                    @Nullable List<String> parameters) {
+        GraphClient graph = graph(address);
+        Optional<GraphQuery> replaced =
+                graph.savedQueries(Optional.of(address.branch())).queries().stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst();
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        replaced.ifPresent(old -> values.putAll(old.parameters()));
+        values.putAll(QueryCommands.values(parameters));
+        var query =
+                new GraphQuery.SaveGraphQuery(
+                        cypher,
+                        Optional.of(values),
+                        Optional.of(watch ? "watched" : CHECK),
+                        replaced.flatMap(GraphQuery::description));
         return session.answer(
-                graph(address).saveQuery(address.branch(), name, kind, cypher),
+                graph.saveQuery(address.branch(), name, query),
                 saved -> printCommit("Saved", name, address, saved));
     }
 
@@ -66,20 +95,29 @@ public final class CheckCommands {
         var outcomes = new ArrayList<Outcome>();
         for (GraphQuery check : saved.queries()) {
             if (check.kind().equals(CHECK)) {
-                QueryResult result =
-                        graph.query(
-                                Query.builder(check.cypher())
-                                        .parameters(check.parameters())
-                                        .at(saved.commit())
-                                        .maxRows(ROWS_SHOWN)
-                                        .readOnly(true)
-                                        .build());
-                outcomes.add(new Outcome(check.name(), result.rows().isEmpty(), result));
+                outcomes.add(outcome(graph, check, saved.commit()));
             }
         }
         int shown = session.answer(outcomes, this::print);
         boolean passed = outcomes.stream().allMatch(Outcome::passed);
         return passed ? shown : Failure.CHECK_FAILED.kind().exitCode();
+    }
+
+    private static Outcome outcome(GraphClient graph, GraphQuery check, String commit) {
+        Query query =
+                Query.builder(check.cypher())
+                        .parameters(check.parameters())
+                        .at(commit)
+                        .maxRows(ROWS_SHOWN)
+                        .readOnly(true)
+                        .build();
+        try {
+            QueryResult result = graph.typedQuery(query);
+            return new Outcome(
+                    check.name(), result.rows().isEmpty(), Optional.of(result), Optional.empty());
+        } catch (ClientException e) {
+            return new Outcome(check.name(), false, Optional.empty(), Optional.of(e.detail()));
+        }
     }
 
     private void print(List<Outcome> outcomes) {
@@ -88,12 +126,15 @@ public final class CheckCommands {
         }
         for (Outcome outcome : outcomes) {
             session.print((outcome.passed() ? "passed  " : "FAILED  ") + outcome.name());
-            if (!outcome.passed()) {
-                ResultTable.table(outcome.violations(), ROWS_SHOWN).print(session.terminal(), "  ");
-                if (outcome.violations().truncated()) {
-                    session.print("  … and more");
-                }
-            }
+            outcome.error().ifPresent(error -> session.print("  " + error));
+            outcome.violations().filter(_ -> !outcome.passed()).ifPresent(this::print);
+        }
+    }
+
+    private void print(QueryResult violations) {
+        ResultTable.table(violations, ROWS_SHOWN).print(session.terminal(), "  ");
+        if (violations.truncated()) {
+            session.print("  … and more");
         }
     }
 

@@ -92,18 +92,20 @@ public final class ReviewCommands {
         if (!failed.isEmpty()) {
             session.print("The result fails the checks: " + String.join(", ", failed));
         }
-        session.print(
-                preview.conflicts().isEmpty()
-                        ? "Merge it with: hedgerow review merge %s %s"
-                                .formatted(review.graph(), review.id())
-                        : "Merge it with: hedgerow branch merge %s %s%s, and resolve the conflicts with --resolve or --take"
-                                .formatted(
-                                        review.graph(),
-                                        review.from(),
-                                        review.into().equals(GraphAddress.MAIN)
-                                                ? ""
-                                                : " --into " + review.into()));
+        session.print(nextStep(review, !preview.conflicts().isEmpty(), !failed.isEmpty()));
         return 0;
+    }
+
+    private static String nextStep(Review review, boolean hasConflicts, boolean failsChecks) {
+        if (hasConflicts) {
+            return "Resolve the conflicts in the console, or on the branch: hedgerow branch merge %s %s --into %s, with --resolve or --take"
+                    .formatted(review.graph(), review.into(), review.from());
+        }
+        String merge = "hedgerow review merge %s %s".formatted(review.graph(), review.id());
+        return failsChecks
+                ? "See the rows with 'hedgerow check run %s@%s', or merge anyway: %s --reason TEXT"
+                        .formatted(review.graph(), review.from(), merge)
+                : "Merge it with: " + merge;
     }
 
     private static boolean isOpen(Review review) {

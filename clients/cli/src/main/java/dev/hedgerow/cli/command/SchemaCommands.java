@@ -57,7 +57,7 @@ public final class SchemaCommands {
                             description = "Alternative to the argument")
                     Optional<Path> option)
             throws IOException {
-        Path schema = InputFiles.schema(file, option);
+        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option));
         if (isPattern(graphAddress)) {
             return planGraphs(graphAddress, schema);
         }
@@ -84,10 +84,17 @@ public final class SchemaCommands {
                     boolean yes,
             @Option(names = "--no-wait", description = "Only start it") boolean noWait)
             throws IOException {
-        Path schema = InputFiles.schema(file, option);
+        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option));
         return isPattern(graphAddress)
                 ? applyToGraphs(graphAddress, schema, yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);
+    }
+
+    /** Read once, so that the schema which is applied is the one whose plan was confirmed. */
+    private record SchemaFile(String name, String text) {
+        static SchemaFile read(Path path) throws IOException {
+            return new SchemaFile(path.getFileName().toString(), InputFiles.text(path));
+        }
     }
 
     /** Whether the command is for all graphs that match. They change on main. */
@@ -101,16 +108,12 @@ public final class SchemaCommands {
         return true;
     }
 
-    private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, Path file)
-            throws IOException {
+    private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, SchemaFile file) {
         return new Schema.ChangeGraphs(
-                graphAddress.graph(),
-                InputFiles.text(file),
-                Optional.of(file.getFileName().toString()),
-                Optional.empty());
+                graphAddress.graph(), file.text(), Optional.of(file.name()), Optional.empty());
     }
 
-    private int planGraphs(GraphAddress graphAddress, Path file) throws IOException {
+    private int planGraphs(GraphAddress graphAddress, SchemaFile file) {
         List<Schema.GraphPlan> plans = plans(graphAddress, file);
         int shown =
                 session.answer(
@@ -120,7 +123,7 @@ public final class SchemaCommands {
         return refused ? Failure.SCHEMA_INVALID.kind().exitCode() : shown;
     }
 
-    private List<Schema.GraphPlan> plans(GraphAddress graphAddress, Path file) throws IOException {
+    private List<Schema.GraphPlan> plans(GraphAddress graphAddress, SchemaFile file) {
         List<Schema.GraphPlan> plans;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             plans =
@@ -164,7 +167,8 @@ public final class SchemaCommands {
                 : first;
     }
 
-    private int applyToGraphs(GraphAddress graphAddress, Path file, boolean yes, boolean noWait)
+    private int applyToGraphs(
+            GraphAddress graphAddress, SchemaFile file, boolean yes, boolean noWait)
             throws IOException {
         if (!yes) {
             List<Schema.GraphPlan> plans = plans(graphAddress, file);
@@ -207,7 +211,7 @@ public final class SchemaCommands {
         return report.failed() == 0;
     }
 
-    private int apply(GraphAddress graphAddress, Path file, boolean yes, boolean noWait)
+    private int apply(GraphAddress graphAddress, SchemaFile file, boolean yes, boolean noWait)
             throws IOException {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Optional<Integer> confirmed = Optional.empty();
@@ -236,11 +240,11 @@ public final class SchemaCommands {
     }
 
     private static Schema.ChangeSchema wanted(
-            GraphAddress graphAddress, Path file, Optional<Integer> ifVersion) throws IOException {
+            GraphAddress graphAddress, SchemaFile file, Optional<Integer> ifVersion) {
         return new Schema.ChangeSchema(
-                InputFiles.text(file),
+                file.text(),
                 Optional.of(graphAddress.branch()),
-                Optional.of(file.getFileName().toString()),
+                Optional.of(file.name()),
                 ifVersion);
     }
 

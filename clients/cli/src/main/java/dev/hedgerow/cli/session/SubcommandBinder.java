@@ -60,6 +60,12 @@ public final class SubcommandBinder {
     private @Nullable Object value(ArgSpec argument) {
         Object value = argument.getValue();
         return switch (value) {
+            // the label is the contract: such a command would ignore the view, and use main
+            case GraphAddress address
+                    when address.at().isPresent() && argument.paramLabel().equals("GRAPH") ->
+                    throw UsageErrors.of(
+                            "This command takes a graph without '@%s'; its --help shows how it names branches"
+                                    .formatted(address.branch()));
             case GraphAddress graphAddress -> currentGraph.resolved(graphAddress);
             case Optional<?> some when some.orElse(null) instanceof GraphAddress graphAddress ->
                     Optional.of(currentGraph.resolved(graphAddress));

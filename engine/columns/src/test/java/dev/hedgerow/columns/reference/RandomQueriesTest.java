@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random queries on random graphs in the store have the rows that the reference finds. {@code
- * -Dqueries=1000000} runs more of them, {@code -Dseconds=300} stops earlier, and {@code -Dseed=}
- * repeats a run.
+ * -Dscale=50} runs more of them, {@code -Dseconds=300} stops earlier, and {@code -Dseed=} repeats a
+ * run.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RandomQueriesTest {

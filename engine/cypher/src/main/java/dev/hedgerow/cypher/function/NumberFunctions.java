@@ -39,7 +39,7 @@ final class NumberFunctions {
                 (_, a) -> Double.isNaN(real("isNaN", a[0])));
         registry.add(
                 "round(x: NUMBER, places?: INTEGER, mode?: STRING): NUMBER",
-                "Rounds to decimal places, ties towards positive infinity. Other modes: HALF_UP, HALF_EVEN, UP, DOWN, CEILING, FLOOR.",
+                "Rounds to decimal places, ties towards positive infinity. Other modes: HALF_UP, HALF_DOWN, HALF_EVEN, UP, DOWN, CEILING, FLOOR.",
                 (_, a) -> round(a));
         registry.add(
                 "atan2(y: NUMBER, x: NUMBER): FLOAT",

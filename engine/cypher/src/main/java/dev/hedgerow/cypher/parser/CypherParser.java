@@ -72,7 +72,7 @@ public final class CypherParser {
         if (statement.queryWithLocalDefinitions() == null) {
             throw CypherError.UNSUPPORTED.at(
                     SourcePositions.of(statement),
-                    "Administration commands are not supported. Use the command line or REST.");
+                    "Administration commands are not supported. Indexes and constraints are part of the schema: see 'hedgerow schema apply'.");
         }
         return statement.queryWithLocalDefinitions();
     }

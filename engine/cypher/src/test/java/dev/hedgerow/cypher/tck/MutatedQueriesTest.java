@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Queries of the openCypher test suite with random changes, and with parameters of any type, have
- * an answer or an error of the closed list. {@code -Dtexts=} runs more of them.
+ * an answer or an error of the closed list. {@code -Dscale=10} runs more of them.
  */
 class MutatedQueriesTest {
     private static final int TEXTS = Scale.of(10_000);
