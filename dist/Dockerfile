@@ -9,7 +9,7 @@ RUN archive=$(./hedgerow package) \
 
 FROM debian:13-slim
 COPY --from=build /opt/hedgerow /opt/hedgerow
-RUN useradd --system --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
+RUN useradd --no-create-home --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
     && install --directory --owner hedgerow --mode 700 /var/lib/hedgerow
 USER hedgerow
 WORKDIR /var/lib/hedgerow
