@@ -94,9 +94,10 @@ can_use_conda() {
 install_from_conda() {
     say "installing ${2%%\[*} from conda-forge into $toolchain/$1"
     rm -rf "${toolchain:?}/$1" "$toolchain/trusted"
-    # with HOME there, micromamba keeps its list of environments in the clone too
-    HOME=$toolchain/micromamba MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDARC=${CONDARC:-~/.condarc} \
-        micromamba create --yes --quiet --no-deps --channel conda-forge --prefix "$toolchain/$1" "$2" >&2 || {
+    local output
+    output=$(MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDA_PKGS_DIRS=$toolchain/micromamba/pkgs MAMBA_REGISTER_ENVS=false \
+        micromamba create --yes --no-deps --channel conda-forge --prefix "$toolchain/$1" "$2" 2>&1) || {
+        printf '%s\n' "$output" >&2
         rm -rf "${toolchain:?}/$1"
         die "micromamba could not install ${2%%\[*}: check the network, or install it yourself"
     }
