@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # Finds JDK 25 and Maven for ./hedgerow, which defines $root, say and die. What the machine lacks is
 # installed into .toolchain: from conda-forge if micromamba is on the path, otherwise from its maker.
-# Nothing is used before its checksum is verified, and nothing outside the clone is changed.
+# Nothing is used before its checksum is verified.
 
 toolchain=$root/.toolchain
 
@@ -16,9 +16,14 @@ is_jdk_25() {
     [[ -x $1/bin/javac ]] && grep -qs '^JAVA_VERSION="25[."]' "$1/release"
 }
 
+# Earlier updates can lose the wake-up of a virtual thread (JDK-8369227, JDK-8370887).
+is_patched() {
+    is_jdk_25 "$1" && ! grep -qsE '^JAVA_VERSION="25(\.0\.[12])?"' "$1/release"
+}
+
 # jlink needs JMOD files, or a JDK that can link from its run-time image (JEP 493).
 is_linkable() {
-    is_jdk_25 "$1" && [[ -d $1/jmods || $("$1/bin/jlink" --help) == *'run-time image enabled'* ]]
+    is_patched "$1" && [[ -d $1/jmods || $("$1/bin/jlink" --help) == *'run-time image enabled'* ]]
 }
 
 # Exports JAVA_HOME for the first JDK that satisfies the predicate $1, or fails.
@@ -37,7 +42,7 @@ find_jdk() {
 }
 
 require_jdk() {
-    find_jdk is_jdk_25 && return
+    find_jdk is_patched || find_jdk is_jdk_25 && return
     if can_use_conda; then install_from_conda conda-jdk "$conda_jdk"; else install_temurin; fi
     find_jdk is_jdk_25 || die "the JDK in $toolchain is incomplete: delete the directory and try again"
 }
@@ -45,7 +50,7 @@ require_jdk() {
 require_linkable_jdk() {
     find_jdk is_linkable && return
     install_temurin
-    find_jdk is_linkable || die "jlink cannot use the JDK in $toolchain: set JAVA_HOME to a JDK 25 with jmods"
+    find_jdk is_linkable || die "jlink cannot use the JDK in $toolchain: set JAVA_HOME to a JDK 25.0.3 or later with jmods"
 }
 
 # Sets $mvn to the first Maven of version 3.8.7 or later, or fails.
@@ -95,7 +100,7 @@ install_from_conda() {
     say "installing ${2%%\[*} from conda-forge into $toolchain/$1"
     rm -rf "${toolchain:?}/$1" "$toolchain/trusted"
     local output
-    output=$(MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDA_PKGS_DIRS=$toolchain/micromamba/pkgs MAMBA_REGISTER_ENVS=false \
+    output=$(MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDA_PKGS_DIRS=$toolchain/micromamba/pkgs \
         micromamba create --yes --no-deps --channel conda-forge --prefix "$toolchain/$1" "$2" 2>&1) || {
         printf '%s\n' "$output" >&2
         rm -rf "${toolchain:?}/$1"

@@ -10,6 +10,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -29,20 +30,26 @@ public final class SystemClock implements Clock {
 
     @Override
     public void sleep(Duration duration) {
+        Future<?> backup = BackupTimer.start(duration);
         try {
             TimeUnit.NANOSECONDS.sleep(duration.toNanos());
         } catch (InterruptedException e) {
             throw interrupted(e);
+        } finally {
+            backup.cancel(false);
         }
     }
 
     @Override
     @SuppressWarnings("WaitNotInLoop") // callers wait in a loop, as the contract requires
     public boolean await(Lock lock, Condition condition, Duration max) {
+        Future<?> backup = BackupTimer.start(max);
         try {
             return condition.awaitNanos(max.toNanos()) > 0;
         } catch (InterruptedException e) {
             throw interrupted(e);
+        } finally {
+            backup.cancel(false);
         }
     }
 

@@ -401,7 +401,7 @@ class HttpServerTest {
 
         var clock = Environment.system().clock();
         var deadline = clock.deadline(Duration.ofMinutes(1));
-        while (counted("/things/{thing}") < 2 && !deadline.passed(clock)) {
+        while (counted("/things/{thing}") + counted("none") < 3 && !deadline.passed(clock)) {
             Thread.onSpinWait();
         }
         assertThat(counted("/things/{thing}")).isEqualTo(2);
