@@ -42,7 +42,9 @@ find_jdk() {
 }
 
 require_jdk() {
-    find_jdk is_patched || find_jdk is_jdk_25 && return
+    if is_jdk_25 "${JAVA_HOME:-}" || find_jdk is_patched || find_jdk is_jdk_25; then
+        return
+    fi
     if can_use_conda; then install_from_conda conda-jdk "$conda_jdk"; else install_temurin; fi
     find_jdk is_jdk_25 || die "the JDK in $toolchain is incomplete: delete the directory and try again"
 }
