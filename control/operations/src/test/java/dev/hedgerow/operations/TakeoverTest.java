@@ -248,6 +248,8 @@ class TakeoverTest {
                     fixture.environment
                             .threads()
                             .start("stop", () -> runner.stop(Duration.ofSeconds(30)));
+            // simulated time advances only once the other thread waits in stop
+            fixture.environment.clock().sleep(Duration.ofMillis(1));
             OperationId unclaimed = fixture.enqueue(slow, "b");
             release.countDown();
 

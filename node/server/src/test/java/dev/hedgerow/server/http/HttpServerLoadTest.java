@@ -315,8 +315,12 @@ class HttpServerLoadTest {
         String many = "{\"values\":[" + "{},".repeat(6_000) + "{}]}";
 
         assertThat(post(small)).endsWith("1001");
+        // a request releases its memory after its response is sent
+        until(() -> bodies() == 0);
         assertThat(post(large)).startsWith("HTTP/1.1 413").contains("needs more than");
+        until(() -> bodies() == 0);
         assertThat(post(many)).startsWith("HTTP/1.1 413").contains("more than 10,000 values");
+        until(() -> bodies() == 0);
 
         String head = "POST /things HTTP/1.1\r\nHost: localhost\r\nContent-Length: 190000\r\n\r\n";
         var _ = send(head + " ".repeat(150_000));
@@ -331,6 +335,7 @@ class HttpServerLoadTest {
     void largeResponsesTakeMemoryOfTheSameBudget() throws IOException {
         start(10, 5, timeouts(LONG, LONG));
         assertThat(get("/large?length=400000")).startsWith("HTTP/1.1 200");
+        until(() -> bodies() == 0);
         assertThat(get("/large?length=600000")).startsWith("HTTP/1.1 413").contains("ask for less");
 
         String head = "POST /things HTTP/1.1\r\nHost: localhost\r\nContent-Length: 190000\r\n\r\n";
