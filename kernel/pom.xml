@@ -9,6 +9,7 @@
   </parent>
   <artifactId>kernel</artifactId>
   <dependencies>
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -81,7 +81,7 @@ public final class PreparedQuery {
                         environment.clock().deadline(limits.timeout()),
                         limits.maxBytes(),
                         limits.cancellation());
-        var context = new CallContext(budget, environment.clock().instant(), environment.random());
+        var context = new CallContext(budget, environment.clock(), environment.random());
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         var execution = new Execution(graph, parameters, context, planned.layout());
         if (mode == QueryMode.PROFILE) {

@@ -93,7 +93,6 @@ class QueryRulesTest {
                     MATCH (n)-->(m) RETURN size([x IN collect(n) WHERE m <> null]) # 1:52
                     MATCH (n) RETURN count(*) + COUNT { (n)-->() }     # 1:1
                     MATCH p = (a)-[r* WHERE length(p) > 1]->(b) RETURN p   # 1:14
-                    MATCH p = ANY SHORTEST (a)-->(b)-->(c) RETURN p    # 1:7
                     MATCH (a)-[r* {w: size(r)}]->(b) RETURN r          # 1:10
                     """)
     void errorNamesThePlaceOfTheExpression(String query, String place) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import dev.hedgerow.kernel.RegularExpression;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ public sealed interface Constraint {
             case Index(_, Columns columns, Map<String, Object> options) ->
                     new Index(number, columns, options);
             case Range(_, int property, var min, var max) -> new Range(number, property, min, max);
-            case Check(_, int property, Pattern pattern) -> new Check(number, property, pattern);
+            case Check(_, int property, RegularExpression pattern) -> new Check(number, property, pattern);
         };
     }
 
@@ -101,18 +101,5 @@ public sealed interface Constraint {
     }
 
     /** A text, or each text of a list, contains a match of the pattern. */
-    record Check(int number, int property, Pattern pattern) implements Constraint {
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Check check
-                    && number == check.number
-                    && property == check.property
-                    && pattern.pattern().equals(check.pattern.pattern());
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * number + pattern.pattern().hashCode();
-        }
-    }
+    record Check(int number, int property, RegularExpression pattern) implements Constraint {}
 }

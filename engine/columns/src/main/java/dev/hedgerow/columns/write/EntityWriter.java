@@ -1,4 +1,6 @@
 package dev.hedgerow.columns.write;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
@@ -46,7 +48,13 @@ final class EntityWriter implements GraphWriter {
         return true;
     }
 
-    @Override
+    /** A {@code DateTime} is stored as an instant, and read in UTC. */
+ @Override public Object asStored(Object value) { return switch (value) {
+ case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
+ case List<?> list -> list.stream().map(each -> each == null ? null : asStored(each)).toList();
+ default -> value; }; }
+
+ @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         NodeType type = nodeType(labels);
         Map<Integer, Object> values = PropertyChanges.created(type, properties);
@@ -69,7 +77,7 @@ final class EntityWriter implements GraphWriter {
         if (types.size() != 1) {
             List<String> names = schema().nodes().stream().map(NodeType::name).toList();
             throw CypherError.UNSUPPORTED.of(
-                    "A new node needs exactly one node type as its label, such as :%s. It has %s."
+                    "A new node needs exactly one node type as its label, such as :%s. It has %s. To add a type, use 'hedgerow schema apply'."
                             .formatted(
                                     names.isEmpty() ? "Type" : names.getFirst(),
                                     labels.isEmpty() ? "none" : String.join(", ", labels)));
@@ -82,7 +90,7 @@ final class EntityWriter implements GraphWriter {
     private static void requireLabel(NodeType type, String label) {
         if (!type.name().equals(label) && !type.interfaces().contains(label)) {
             throw CypherError.UNSUPPORTED.of(
-                    "A node of the type %s cannot have the label %s. The schema decides about labels."
+                    "A node of the type %s cannot have the label %s. The schema decides about labels: see 'hedgerow schema apply'."
                             .formatted(type.name(), label));
         }
     }
@@ -110,11 +118,7 @@ final class EntityWriter implements GraphWriter {
                 schema().edge(name)
                         .orElseThrow(() ->
                                 CypherError.UNKNOWN_NAME.of(
-                                        "The schema has no relationship type %s. %s"
-                                                .formatted(
-                                                        name,
-                                                        SpellingSuggester.fix(
-                                                                name, relationshipTypes()))));
+                                        PropertyChanges.unknown("The schema has no relationship type " + name, name, relationshipTypes())));
         requireEnd(type, type.from(), source, "begin");
         requireEnd(type, type.to(), target, "end");
         Map<Integer, Object> values = PropertyChanges.created(type, properties);
@@ -197,7 +201,7 @@ final class EntityWriter implements GraphWriter {
         for (String label : labels) {
             if (graph.labels(node).contains(label)) {
                 throw CypherError.UNSUPPORTED.of(
-                        "The label %s of %s cannot be removed. The schema decides about labels."
+                        "The label %s of %s cannot be removed. The schema decides about labels: see 'hedgerow schema apply'."
                                 .formatted(label, entity.key()));
             }
         }

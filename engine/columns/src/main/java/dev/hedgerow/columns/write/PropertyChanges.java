@@ -70,13 +70,16 @@ final class PropertyChanges {
             if (type.property(name).isEmpty()) {
                 List<String> names = type.properties().stream().map(Property::name).toList();
                 throw CypherError.UNKNOWN_NAME.of(
-                        "%s has no property '%s'. %s"
-                                .formatted(type.name(), name, SpellingSuggester.fix(name, names)));
+                        unknown("%s has no property '%s'".formatted(type.name(), name), name, names));
             }
         }
     }
 
-    private static Object typed(String place, Property property, Object value) {
+    /** The message for a name that the schema lacks. */
+ static String unknown(String problem, String name, List<String> known) { String fix = SpellingSuggester.fix(name, known);
+ return problem + (fix.isEmpty() ? "" : " (" + fix + ")") + ". To add it, use 'hedgerow schema apply'."; }
+
+ private static Object typed(String place, Property property, Object value) {
         boolean time = value instanceof Temporal || value instanceof DurationValue;
         if (time && property.type() == ValueType.Scalar.STRING) {
             throw refused(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An expression of the language. */
 public sealed interface Expression {
-    /** A constant: null, Boolean, Long, Double or String. */
+    /** A constant: null, Boolean, Long, Double, String, or the type after {@code IS ::}. */
     record Literal(@Nullable Object value) implements Expression {}
 
     record Parameter(String name, Position position) implements Expression {}

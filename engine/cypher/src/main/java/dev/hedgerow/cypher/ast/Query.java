@@ -17,5 +17,8 @@ public record Query(List<Part> parts, boolean distinct) {
         public Part {
             clauses = List.copyOf(clauses);
         }
+
+ /** Whether it ends with {@code RETURN}. */
+ public boolean returnsRows() { return clauses.getLast() instanceof Clause.Return last && !last.isFinish(); }
     }
 }

@@ -42,7 +42,9 @@ final class CountedWriter implements GraphWriter {
         return writer.storesMaps();
     }
 
-    @Override
+    @Override public Object asStored(Object value) { return writer.asStored(value); }
+
+@Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         long node = writer.createNode(labels, properties);
         count(nodes, node, properties);

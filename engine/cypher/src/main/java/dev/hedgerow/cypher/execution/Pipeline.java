@@ -54,7 +54,9 @@ public final class Pipeline {
         Operator operator = argument.operator(arguments, execution);
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            operator = execution.measured(step, step.operator(operator, carried.get(i), execution));
+            operator = step.operator(operator, carried.get(i), execution);
+ if (step.dropsArguments() && !reads.isEmpty()) { operator = argument.addedTo(operator, carried.get(i).within(reads)); }
+ operator = execution.measured(step, operator);
         }
         return operator;
     }

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.execution;
+import java.util.BitSet;
 
 import dev.hedgerow.cypher.GraphData;
 import java.util.Arrays;
@@ -29,7 +30,10 @@ public final class SlotSet {
         return new SlotSet(all);
     }
 
-    /** Copies one row. */
+    /** The slots that also have one of these numbers. */
+ SlotSet within(BitSet numbers) { return new SlotSet(slots.stream().filter(each -> numbers.get(each.index())).toList()); }
+
+ /** Copies one row. */
     public void copy(Batch from, int row, Batch to, int at) {
         for (int slot : entities) {
             to.entities(slot)[at] = from.entities(slot)[row];

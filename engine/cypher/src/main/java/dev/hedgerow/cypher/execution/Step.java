@@ -18,7 +18,10 @@ public interface Step {
         return false;
     }
 
-    /**
+    /** Whether its rows are new ones, without the slots of the subquery's argument row. */
+ default boolean dropsArguments() { return false; }
+
+ /**
      * Creates the operator.
      *
      * @param carried the slots of the input that later steps need

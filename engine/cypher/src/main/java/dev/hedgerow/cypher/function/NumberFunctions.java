@@ -39,13 +39,15 @@ final class NumberFunctions {
                 (_, a) -> Double.isNaN(real("isNaN", a[0])));
         registry.add(
                 "round(x: NUMBER, places?: INTEGER, mode?: STRING): NUMBER",
-                "Rounds to decimal places, ties towards positive infinity. Other modes: HALF_UP, HALF_DOWN, HALF_EVEN, UP, DOWN, CEILING, FLOOR.",
+                "Rounds to decimal places, ties away from zero; to an integer, ties towards positive infinity. Modes: HALF_UP, HALF_DOWN, HALF_EVEN, UP, DOWN, CEILING, FLOOR.",
                 (_, a) -> round(a));
         registry.add(
                 "atan2(y: NUMBER, x: NUMBER): FLOAT",
                 "The angle of the point (x, y), in radians.",
                 (_, a) -> Math.atan2(real("atan2", a[0]), real("atan2", a[1])));
-        simple(registry, "ceil", "Rounds up.", Math::ceil);
+        registerSimple(registry); }
+
+ private static void registerSimple(FunctionLibrary.Registry registry) { simple(registry, "ceil", "Rounds up.", Math::ceil);
         simple(registry, "floor", "Rounds down.", Math::floor);
         simple(registry, "sqrt", "The square root.", Math::sqrt);
         simple(registry, "exp", "e to the power of x.", Math::exp);
@@ -66,7 +68,8 @@ final class NumberFunctions {
         simple(registry, "sinh", "The hyperbolic sine.", Math::sinh);
         simple(registry, "cosh", "The hyperbolic cosine.", Math::cosh);
         simple(registry, "tanh", "The hyperbolic tangent.", Math::tanh);
-        simple(registry, "degrees", "Converts radians to degrees.", Math::toDegrees);
+        simple(registry, "coth", "The hyperbolic cotangent.", x -> 1 / Math.tanh(x));
+simple(registry, "degrees", "Converts radians to degrees.", Math::toDegrees);
         simple(registry, "radians", "Converts degrees to radians.", Math::toRadians);
         simple(
                 registry,
@@ -102,13 +105,13 @@ final class NumberFunctions {
                     ? value
                     : (double) Math.round(value);
         }
-        long places = arguments.length == 1 ? 0 : integer("round", arguments[1]);
+        long places = arguments.length == 1 ? 0 : number("round", arguments[1]).longValue();
         if (places < 0 || places > 300) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of("round accepts 0 to 300 decimal places.");
         }
         RoundingMode mode =
                 arguments.length < 3
-                        ? value < 0 ? RoundingMode.HALF_DOWN : RoundingMode.HALF_UP
+                        ? value < 0 && places == 0 ? RoundingMode.HALF_DOWN : RoundingMode.HALF_UP
                         : mode(Arguments.text("round", arguments[2]));
         if (number instanceof BigDecimal decimal) {
             return NumberOperations.checked(decimal).setScale((int) places, mode);

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.parser;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -78,7 +79,7 @@ final class AtomBuilder {
         return switch (child) {
             case LiteralContext literal -> literal(literal);
             case ParameterContext parameter ->
-                    new Parameter(parameter.parameterName().getText(), position);
+                    ExpressionBuilder.parameter(parameter);
             case VariableContext variable -> ExpressionBuilder.variable(variable);
             case ParenthesizedExpressionContext inner -> expressions.expression(inner.expression());
             case ListLiteralContext list ->
@@ -123,8 +124,7 @@ final class AtomBuilder {
                                     List.of(
                                             patterns.chain(
                                                     null,
-                                                    pattern.pathPatternNonEmpty(),
-                                                    Selector.ALL)),
+                                                    pattern.pathPatternNonEmpty(), Pattern.Mode.TRAIL)),
                                     null,
                                     position),
                             position);
@@ -134,8 +134,7 @@ final class AtomBuilder {
                                     list.variable() == null
                                             ? null
                                             : ExpressionBuilder.name(list.variable()),
-                                    list.pathPatternNonEmpty(),
-                                    Selector.ALL),
+                                    list.pathPatternNonEmpty(), Pattern.Mode.TRAIL),
                             expressions.optional(list.whereExp),
                             expressions.expression(list.barExp));
             case ExistsExpressionContext exists ->
@@ -144,8 +143,7 @@ final class AtomBuilder {
                             exists.patternList() == null
                                     ? clauses.query(exists.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(exists.patternList()),
-                                            clauses.where(exists.whereClause()),
+                                            patterns.patterns(exists.patternList(), exists.matchMode()), clauses.where(exists.whereClause()),
                                             position),
                             position);
             case CountExpressionContext count ->
@@ -154,16 +152,13 @@ final class AtomBuilder {
                             count.patternList() == null
                                     ? clauses.query(count.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(count.patternList()),
-                                            clauses.where(count.whereClause()),
+                                            patterns.patterns(count.patternList(), count.matchMode()), clauses.where(count.whereClause()),
                                             position),
                             position);
             case CollectExpressionContext collect ->
                     new Subquery(
                             SubqueryKind.COLLECT,
-                            clauses.query(collect.queryWithLocalDefinitions()),
-                            position);
-            default -> throw SourcePositions.unsupported(context);
+                            clauses.query(collect.queryWithLocalDefinitions()), position); default -> new SpecialForms(patterns, expressions).expression(context, position);
         };
     }
 
@@ -196,14 +191,12 @@ final class AtomBuilder {
                 ExpressionBuilder.qualified(
                         context.functionName().namespace(),
                         context.functionName().symbolicNameString());
-        return new FunctionCall(
-                name.toLowerCase(Locale.ROOT),
-                context.DISTINCT() != null,
-                context.functionArgument().stream()
-                        .map(each -> expressions.expression(each.expression()))
-                        .toList(),
-                SourcePositions.of(context));
-    }
+        List<Expression> arguments = context.functionArgument().stream().map(each -> expressions.expression(each.expression())).toList();
+ Position position = SourcePositions.of(context);
+ if (name.equalsIgnoreCase("exists") && context.DISTINCT() == null && arguments.size() == 1 && arguments.getFirst() instanceof Subquery pattern && pattern.kind() == SubqueryKind.PATTERN) {
+ // a pattern is a boolean only as the operand of a logical operator
+ return ExpressionBuilder.negated(true, ExpressionBuilder.negated(true, pattern, position), position); }
+ return new FunctionCall(FunctionLibrary.canonical(name.toLowerCase(Locale.ROOT)), context.DISTINCT() != null, arguments, position); }
 
     private Expression trim(TrimFunctionContext context) {
         String name =

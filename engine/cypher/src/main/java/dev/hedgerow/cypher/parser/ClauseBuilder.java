@@ -1,4 +1,15 @@
 package dev.hedgerow.cypher.parser;
+import dev.hedgerow.cypher.semantic.Aggregates;
+import java.util.function.BiPredicate;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FinishClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelTypeContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForListClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsIsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertClauseContext;
+import java.util.stream.Stream;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsIsContext;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Clause;
@@ -58,7 +69,8 @@ final class ClauseBuilder {
     private static final int COLUMNS_MAX = 1_000;
 
     private final PatternBuilder patterns = new PatternBuilder(this);
-    private final ExpressionBuilder expressions;
+    private final QueryBuilder queries = new QueryBuilder(this);
+private final ExpressionBuilder expressions;
     private int clauses;
 
     /**
@@ -72,87 +84,55 @@ final class ClauseBuilder {
         return expressions;
     }
 
-    Query query(QueryWithLocalDefinitionsContext context) {
-        if (!context.localDefinition().isEmpty()
-                || context.nextStatement().regularQuery().size() != 1) {
-            throw SourcePositions.unsupported(context);
-        }
-        RegularQueryContext query = context.nextStatement().regularQuery(0);
-        UnionContext union = query.union();
-        if (union == null) {
-            throw SourcePositions.unsupported(query);
-        }
-        boolean all = !union.ALL().isEmpty();
-        if (all && union.ALL().size() < union.UNION().size()) {
-            throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                    SourcePositions.of(union), "A query cannot combine UNION and UNION ALL.");
-        }
-        return new Query(union.singleQuery().stream().map(this::part).toList(), !all);
-    }
+    Query query(QueryWithLocalDefinitionsContext context) { return queries.query(context); }
 
-    private Query.Part part(SingleQueryContext context) {
-        if (context.useClause() != null || context.queryWithLocalDefinitions() != null) {
-            throw SourcePositions.unsupported(context);
-        }
-        return new Query.Part(context.clause().stream().map(this::clause).toList());
-    }
+ List<Clause> clauses(List<ClauseContext> contexts) {
+ return contexts.stream().flatMap(each -> each.letClause() == null ? Stream.of(clause(each)) : let(each.letClause()).stream()).toList(); }
 
-    private Clause clause(ClauseContext context) {
-        if (++clauses > CLAUSES_MAX) {
-            throw CypherError.UNSUPPORTED.at(
-                    SourcePositions.of(context),
-                    "The query has more than %,d clauses.".formatted(CLAUSES_MAX));
-        }
-        var clause = (ParserRuleContext) context.getChild(0);
+ private void count(ParserRuleContext context) { if (++clauses > CLAUSES_MAX) { throw CypherError.UNSUPPORTED.at( SourcePositions.of(context), "The query has more than %,d clauses.".formatted(CLAUSES_MAX)); } }
+
+ private Clause clause(ClauseContext context) { count(context); var clause = (ParserRuleContext) context.getChild(0);
         return switch (clause) {
             case MatchClauseContext match -> match(match);
             case UnwindClauseContext unwind ->
                     new Clause.Unwind(
                             expressions.expression(unwind.expression()),
                             ExpressionBuilder.variable(unwind.variable()));
-            case WithClauseContext with ->
+            case ForListClauseContext each -> new Clause.Unwind(expressions.expression(each.expression()), ExpressionBuilder.variable(each.variable()));
+ case FinishClauseContext _ -> new Clause.Return(QueryBuilder.projection(false, List.of(), SourcePositions.of(clause)));
+ case WithClauseContext with ->
                     new Clause.With(projection(with.returnBody(), true), where(with.whereClause()));
             case ReturnClauseContext result ->
                     new Clause.Return(projection(result.returnBody(), false));
             case FilterClauseContext filter ->
                     new Clause.With(
-                            everything(filter, List.of(), null, null, null),
+                            everything(filter, null, null, null),
                             expressions.expression(filter.expression()));
-            case LetClauseContext let -> let(let);
+            
             case OrderBySkipLimitClauseContext sort ->
                     new Clause.With(
-                            everything(sort, List.of(), sort.orderBy(), sort.skip(), sort.limit()),
+                            everything(sort, sort.orderBy(), sort.skip(), sort.limit()),
                             null);
-            case CreateClauseContext create ->
-                    new Clause.Create(patterns.patterns(create.patternList()));
-            case MergeClauseContext merge -> merge(merge);
-            case SetClauseContext set -> new Clause.SetProperties(changes(set));
-            case RemoveClauseContext remove ->
-                    new Clause.Remove(remove.removeItem().stream().map(this::removal).toList());
-            case DeleteClauseContext delete ->
-                    new Clause.Delete(
-                            delete.DETACH() != null,
-                            delete.expression().stream().map(expressions::expression).toList(),
-                            SourcePositions.of(delete));
-            case ForeachClauseContext each ->
-                    new Clause.Foreach(
-                            ExpressionBuilder.variable(each.variable()),
-                            expressions.expression(each.expression()),
-                            each.clause().stream().map(this::clause).toList());
             case SubqueryClauseContext subquery -> subquery(subquery);
-            case CallClauseContext call -> call(call);
-            default -> throw SourcePositions.unsupported(clause);
-        };
-    }
+ case CallClauseContext call -> call(call);
+ default -> update(clause); }; }
+
+ private Clause update(ParserRuleContext clause) { return switch (clause) {
+ case CreateClauseContext create -> new Clause.Create(create.patternList().pattern().stream().map(patterns::created).toList());
+ case InsertClauseContext insert -> new Clause.Create(insert.insertPatternList().insertPattern().stream().map(patterns::inserted).toList());
+ case MergeClauseContext merge -> merge(merge);
+ case SetClauseContext set -> new Clause.SetProperties(changes(set));
+ case RemoveClauseContext remove -> new Clause.Remove(remove.removeItem().stream().map(this::removal).toList());
+ case DeleteClauseContext delete -> new Clause.Delete(delete.DETACH() != null, delete.expression().stream().map(expressions::expression).toList(), SourcePositions.of(delete));
+ case ForeachClauseContext each -> new Clause.Foreach(ExpressionBuilder.variable(each.variable()), expressions.expression(each.expression()), clauses(each.clause()));
+ default -> throw SourcePositions.unsupported(clause); }; }
 
     private Clause match(MatchClauseContext context) {
-        if (context.matchMode() != null || context.searchClause() != null) {
-            throw SourcePositions.unsupported(context);
-        }
+        if (context.searchClause() != null) { throw SourcePositions.unsupported(context.searchClause()); }
+ if (!context.hint().isEmpty()) { throw SourcePositions.unsupported(context.hint(0), "Remove the hint; EXPLAIN shows the plan."); }
         return new Clause.Match(
                 context.OPTIONAL() != null,
-                patterns.patterns(context.patternList()),
-                where(context.whereClause()),
+                patterns.patterns(context.patternList(), context.matchMode()), where(context.whereClause()),
                 SourcePositions.of(context));
     }
 
@@ -160,29 +140,17 @@ final class ClauseBuilder {
         return context == null ? null : expressions.expression(context.expression());
     }
 
-    private Clause let(LetClauseContext context) {
-        List<Projection.Item> items =
-                context.letItem().stream()
-                        .map(each ->
-                                new Projection.Item(
-                                        expressions.expression(each.expression()),
-                                        ExpressionBuilder.name(each.variable()),
-                                        SourcePositions.of(each)))
-                        .toList();
-        return new Clause.With(everything(context, items, null, null, null), null);
-    }
+    /** Like {@code UNWIND [value]}, it declares new variables and allows no aggregates. */
+ private List<Clause> let(LetClauseContext context) {
+ return context.letItem().stream().<Clause>map(each -> { count(each); return new Clause.Unwind(new ListLiteral(List.of(expressions.expression(each.expression()))), ExpressionBuilder.variable(each.variable())); }).toList(); }
 
     /** A projection that keeps all variables. */
     private Projection everything(
-            ParserRuleContext context,
-            List<Projection.Item> items,
-            @Nullable OrderByContext order,
+            ParserRuleContext context, @Nullable OrderByContext order,
             @Nullable SkipContext skip,
             @Nullable LimitContext limit) {
         return new Projection(
-                false,
-                true,
-                items,
+                false, true, List.of(),
                 order(order),
                 skip(skip),
                 limit(limit),
@@ -190,9 +158,7 @@ final class ClauseBuilder {
     }
 
     private Projection projection(ReturnBodyContext context, boolean with) {
-        if (context.groupBy() != null) {
-            throw SourcePositions.unsupported(context.groupBy());
-        }
+        
         List<ReturnItemContext> columns = context.returnItems().returnItem();
         if (columns.size() > COLUMNS_MAX) {
             throw CypherError.UNSUPPORTED.at(
@@ -200,7 +166,8 @@ final class ClauseBuilder {
                     "The clause has more than %,d columns.".formatted(COLUMNS_MAX));
         }
         List<Projection.Item> items = columns.stream().map(each -> item(each, with)).toList();
-        return new Projection(
+        if (context.groupBy() != null) { checkGroupBy(context, items); }
+ return new Projection(
                 context.DISTINCT() != null,
                 context.returnItems().TIMES() != null,
                 items,
@@ -210,7 +177,15 @@ final class ClauseBuilder {
                 SourcePositions.of(context));
     }
 
-    private Projection.Item item(ReturnItemContext context, boolean with) {
+    /** Accepts the {@code GROUP BY} that names the keys which the projection has anyway. */
+ private void checkGroupBy(ReturnBodyContext context, List<Projection.Item> items) {
+ List<Expression> written = context.groupBy().expression().stream().map(expressions::expression).toList();
+ List<Projection.Item> keys = items.stream().filter(each -> !Aggregates.isIn(each.expression())).toList();
+ BiPredicate<Projection.Item, Expression> names = (key, each) -> each.equals(key.expression()) || each.equals(new Variable(key.name(), key.position()));
+ boolean same = context.groupBy().ALL() != null || (keys.stream().allMatch(key -> written.stream().anyMatch(each -> names.test(key, each))) && written.stream().allMatch(each -> keys.stream().anyMatch(key -> names.test(key, each))));
+ if (!same || keys.size() == items.size() || context.returnItems().TIMES() != null) { throw SourcePositions.unsupported(context.groupBy(), "Group by exactly the columns that stand next to the aggregates."); } }
+
+ private Projection.Item item(ReturnItemContext context, boolean with) {
         Expression expression = expressions.expression(context.expression());
         Position position = SourcePositions.of(context);
         if (context.variable() != null) {
@@ -255,19 +230,22 @@ final class ClauseBuilder {
         for (MergeActionContext action : context.mergeAction()) {
             (action.CREATE() != null ? onCreate : onMatch).addAll(changes(action.setClause()));
         }
-        return new Clause.Merge(patterns.pattern(context.pattern()), onCreate, onMatch);
+        return new Clause.Merge(patterns.created(context.pattern()), onCreate, onMatch);
     }
 
     private List<Clause.SetItem> changes(SetClauseContext context) {
-        return context.setItem().stream().map(this::change).toList();
-    }
+        var items = new ArrayList<Clause.SetItem>();
+ var adjacent = new ArrayList<Clause.SetItem.Assignment>();
+ for (SetItemContext item : context.setItem()) {
+ Clause.SetItem.Assignment next = item instanceof SetPropContext property ? new Clause.SetItem.Assignment(property(expressions.expression(property.expression2()), item), expressions.expression(property.expression())) : null;
+ if (!adjacent.isEmpty() && (next == null || !next.target().target().equals(adjacent.getFirst().target().target()))) {
+ items.add(new Clause.SetItem.Assignments(adjacent)); adjacent.clear(); }
+ if (next == null) { items.add(change(item)); } else { adjacent.add(next); } }
+ if (!adjacent.isEmpty()) { items.add(new Clause.SetItem.Assignments(adjacent)); }
+ return items; }
 
     private Clause.SetItem change(SetItemContext context) {
         return switch (context) {
-            case SetPropContext property ->
-                    new Clause.SetItem.Property(
-                            property(expressions.expression(property.expression2()), context),
-                            expressions.expression(property.expression()));
             case SetPropsContext replace ->
                     new Clause.SetItem.AllProperties(
                             ExpressionBuilder.variable(replace.variable()),
@@ -278,7 +256,8 @@ final class ClauseBuilder {
                             ExpressionBuilder.variable(add.variable()),
                             expressions.expression(add.expression()),
                             false);
-            case SetLabelsContext labels ->
+            case SetLabelsIsContext labels -> new Clause.SetItem.Labels(ExpressionBuilder.variable(labels.variable()), labels(labels.nodeLabelsIs()));
+case SetLabelsContext labels ->
                     new Clause.SetItem.Labels(
                             ExpressionBuilder.variable(labels.variable()),
                             labels(labels.nodeLabels()));
@@ -291,7 +270,8 @@ final class ClauseBuilder {
             case RemovePropContext property ->
                     new Clause.RemoveItem.Property(
                             property(expressions.expression(property.expression2()), context));
-            case RemoveLabelsContext labels ->
+            case RemoveLabelsIsContext labels -> new Clause.RemoveItem.Labels(ExpressionBuilder.variable(labels.variable()), labels(labels.nodeLabelsIs()));
+case RemoveLabelsContext labels ->
                     new Clause.RemoveItem.Labels(
                             ExpressionBuilder.variable(labels.variable()),
                             labels(labels.nodeLabels()));
@@ -307,14 +287,11 @@ final class ClauseBuilder {
                 SourcePositions.of(context), "Name a property, like 'person.name'.");
     }
 
-    private static List<String> labels(NodeLabelsContext context) {
-        if (!context.dynamicLabelType().isEmpty()) {
-            throw SourcePositions.unsupported(context);
-        }
-        return context.labelType().stream()
-                .map(each -> ExpressionBuilder.name(each.symbolicNameString()))
-                .toList();
-    }
+    private static List<String> labels(ParserRuleContext context) {
+ return context.getRuleContexts(ParserRuleContext.class).stream().map(each -> switch (each) {
+ case SymbolicNameStringContext name -> ExpressionBuilder.name(name);
+ case LabelTypeContext label -> ExpressionBuilder.name(label.symbolicNameString());
+ default -> throw SourcePositions.unsupported(each); }).toList(); }
 
     private Clause subquery(SubqueryClauseContext context) {
         if (context.subqueryInTransactionsParameters() != null) {
@@ -323,19 +300,25 @@ final class ClauseBuilder {
         SubqueryScopeContext scope = context.subqueryScope();
         return new Clause.CallSubquery(
                 query(context.queryWithLocalDefinitions()),
-                scope == null
-                        ? null
-                        : scope.variable().stream().map(ExpressionBuilder::variable).toList(),
+                scope == null ? (beginsWithImport(context.queryWithLocalDefinitions()) ? null : List.of()) : scope.variable().stream().map(ExpressionBuilder::variable).toList(),
                 scope != null && scope.TIMES() != null,
                 context.OPTIONAL() != null,
                 SourcePositions.of(context));
     }
 
-    private Clause call(CallClauseContext context) {
-        if (context.OPTIONAL() != null) {
-            throw SourcePositions.unsupported(context);
-        }
-        return new Clause.CallProcedure(
+    /** Only a written {@code WITH} imports variables, not the clauses that are rewritten to one. */
+ private static boolean beginsWithImport(QueryWithLocalDefinitionsContext context) {
+ UnionContext union = context.nextStatement().regularQuery(0).union();
+ return union != null && union.singleQuery().stream().anyMatch(each -> !each.clause().isEmpty() && each.clause(0).withClause() != null); }
+
+ private Clause call(CallClauseContext context) {
+ Clause call = procedure(context);
+ if (context.OPTIONAL() == null) { return call; }
+ Position position = SourcePositions.of(context);
+ var result = new Clause.Return(QueryBuilder.projection(!context.procedureResultItem().isEmpty(), List.of(), position));
+ return new Clause.CallSubquery(new Query(List.of(new Query.Part(List.of(call, result))), false), List.of(), true, true, position); }
+
+ private Clause procedure(CallClauseContext context) { return new Clause.CallProcedure(
                 ExpressionBuilder.qualified(
                         context.procedureName().namespace(),
                         context.procedureName().symbolicNameString()),

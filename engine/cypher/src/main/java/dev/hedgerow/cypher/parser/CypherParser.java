@@ -53,7 +53,7 @@ public final class CypherParser {
         for (Token token : tokens(text, budget).getTokens()) {
             if (token.getChannel() == Token.DEFAULT_CHANNEL) {
                 if (before == Cypher25Lexer.DOLLAR && token.getType() != Token.EOF) {
-                    names.add(token.getText());
+                    names.add(ExpressionBuilder.unquoted(token.getText()));
                 }
                 before = token.getType();
             }
@@ -129,8 +129,7 @@ public final class CypherParser {
             switch (type) {
                 case Cypher25Lexer.LPAREN,
                         Cypher25Lexer.LBRACKET,
-                        Cypher25Lexer.LCURLY,
-                        Cypher25Lexer.CASE ->
+                        Cypher25Lexer.LCURLY, Cypher25Lexer.INTERPOLATED_EXPR_START_SINGLE, Cypher25Lexer.INTERPOLATED_EXPR_START_DOUBLE, Cypher25Lexer.CASE ->
                         depth++;
                 case Cypher25Lexer.RPAREN,
                         Cypher25Lexer.RBRACKET,

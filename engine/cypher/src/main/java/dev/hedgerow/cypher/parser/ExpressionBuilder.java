@@ -1,4 +1,11 @@
 package dev.hedgerow.cypher.parser;
+import java.util.Locale;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeComparisonContext;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NormalFormComparisonContext;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParameterContext;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.BinaryOperator;
@@ -51,7 +58,7 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 
 /** Builds expressions from operators and their operands; {@link AtomBuilder} builds the rest. */
 final class ExpressionBuilder {
-    private static final int OPERANDS_MAX = 500;
+    static final int OPERANDS_MAX = 500;
 
     /** The work for an expression, in steps of the budget. */
     private static final int EXPRESSION_STEPS = 64;
@@ -149,19 +156,19 @@ final class ExpressionBuilder {
             case StringAndListComparisonContext text ->
                     new BinaryOperation(
                             textOperator(text), operand, sum(text.expression6()), position);
-            case LabelComparisonContext labels -> {
-                var predicate =
-                        new LabelPredicate(
-                                operand, patterns.labels(labels.labelExpression4()), position);
-                yield labels.NOT() == null
-                        ? predicate
-                        : new UnaryOperation(UnaryOperator.NOT, predicate, position);
-            }
+            case LabelComparisonContext labels -> negated(labels.NOT() != null, new LabelPredicate(operand, patterns.labels(labels.labelExpression4()), position), position);
+ case TypeComparisonContext typed -> negated(typed.NOT() != null, new FunctionCall(FunctionLibrary.IS_TYPED, false, List.of(operand, new Literal(TypeBuilder.type(typed.type()))), position), position);
+ case NormalFormComparisonContext form -> negated(form.NOT() != null, new FunctionCall(FunctionLibrary.IS_NORMALIZED, false, List.of(operand, keyword(form.normalForm(), "NFC")), position), position);
             default -> throw SourcePositions.unsupported(context);
         };
     }
 
-    private static BinaryOperator textOperator(StringAndListComparisonContext context) {
+    static Expression negated(boolean not, Expression operand, Position position) { return not ? new UnaryOperation(UnaryOperator.NOT, operand, position) : operand; }
+
+ /** A keyword as the argument of a function. */
+ static Literal keyword(@Nullable ParserRuleContext context, String otherwise) { return new Literal(context == null ? otherwise : context.getText().toUpperCase(Locale.ROOT)); }
+
+ private static BinaryOperator textOperator(StringAndListComparisonContext context) {
         if (context.REGEQ() != null) {
             return BinaryOperator.MATCHES;
         }
@@ -276,7 +283,9 @@ final class ExpressionBuilder {
         return new MapLiteral(entries);
     }
 
-    static Variable variable(VariableContext context) {
+    static Parameter parameter(ParameterContext context) { return new Parameter(unquoted(context.parameterName().getText()), SourcePositions.of(context)); }
+
+ static Variable variable(VariableContext context) {
         return new Variable(name(context), SourcePositions.of(context));
     }
 
@@ -299,9 +308,8 @@ final class ExpressionBuilder {
         return qualified.append(name(name)).toString();
     }
 
-    private static String unquoted(String name) {
-        return name.startsWith("`")
-                ? name.substring(1, name.length() - 1).replace("``", "`")
+    static String unquoted(String name) {
+        return name.length() > 1 && name.startsWith("`") ? name.substring(1, name.length() - 1).replace("``", "`")
                 : name;
     }
 }

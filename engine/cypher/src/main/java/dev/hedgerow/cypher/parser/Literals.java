@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.parser;
+import java.util.HexFormat;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
@@ -80,32 +81,18 @@ final class Literals {
                 case 'b' -> content.append('\b');
                 case 'f' -> content.append('\f');
                 case 'u' -> {
-                    content.append(unicode(text, i, 4, position));
+                    content.append(unicode(text, i, position));
                     i += 4;
                 }
-                case 'U' -> {
-                    content.append(unicode(text, i, 8, position));
-                    i += 8;
-                }
-                default -> content.append(escaped);
+                case '\\', '\'', '"' -> content.append(escaped);
+ // as in Neo4j, so that '\d' is a regular expression
+ default -> content.append('\\').append(escaped);
             }
         }
         return content.toString();
     }
 
-    private static String unicode(String text, int from, int digits, Position position) {
-        if (from + digits < text.length()) {
-            String code = text.substring(from, from + digits);
-            if (code.chars().allMatch(each -> Character.digit(each, 16) >= 0)) {
-                long point = Long.parseLong(code, 16);
-                if (point <= Character.MAX_CODE_POINT) {
-                    return Character.toString((int) point);
-                }
-            }
-        }
-        throw CypherError.INVALID_UNICODE_LITERAL.at(
-                position,
-                "After \\%c follow %d hexadecimal digits."
-                        .formatted(digits == 4 ? 'u' : 'U', digits));
-    }
+    private static char unicode(String text, int from, Position position) {
+ if (from + 4 < text.length() && text.substring(from, from + 4).chars().allMatch(HexFormat::isHexDigit)) { return (char) HexFormat.fromHexDigits(text, from, from + 4); }
+ throw CypherError.INVALID_UNICODE_LITERAL.at(position, "After \\u follow 4 hexadecimal digits."); }
 }

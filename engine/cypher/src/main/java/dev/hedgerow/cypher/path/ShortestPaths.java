@@ -1,4 +1,7 @@
 package dev.hedgerow.cypher.path;
+import java.util.function.Predicate;
+import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Conditions;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
@@ -19,12 +22,16 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shortest paths between two nodes that are known already. */
+/**
+ * Finds the shortest paths between two nodes that are known already.
+ *
+ * @param predicate on the whole path, which it reads from {@code relationships}. If the shortest path fails it, all paths are tried by increasing length.
+ */
 public record ShortestPaths(
-        Slot from, Slot relationships, Slot to, PathStep path, Selector selector) implements Step {
+        Slot from, Slot relationships, Slot to, PathStep path, Selector selector, @Nullable CompiledExpression predicate) implements Step {
     @Override
     public BitSet reads() {
-        return SlotBits.union(SlotBits.of(from, to), path.reads());
+        BitSet reads = SlotBits.union(SlotBits.of(from, to), path.reads(), predicate == null ? SlotBits.NONE : predicate.reads()); reads.andNot(writes()); return reads;
     }
 
     @Override
@@ -54,7 +61,8 @@ public record ShortestPaths(
         /** The selected paths, the shortest first. */
         List<List<RelationshipValue>> find(Batch batch, int row, long start, long end) {
             memory.clear();
-            boolean isSingle =
+            Predicate<List<RelationshipValue>> accepts = predicate == null ? null : each -> { batch.values(relationships.index())[row] = each; return Conditions.isTrue(predicate.evaluator().value(execution, batch, row)); };
+ boolean isSingle =
                     selector.kind() == Selector.Kind.SHORTEST
                             && selector.count() == 1
                             && path.length().min() <= 1
@@ -65,12 +73,17 @@ public record ShortestPaths(
                 }
                 List<RelationshipValue> found =
                         single.find(batch, row, start, end, path.length().max());
-                return found.isEmpty() ? List.of() : List.of(found);
+                if (found.isEmpty()) { return List.of(); } if (accepts == null || accepts.test(found)) { return List.of(found); }
             }
             if (several == null) {
                 several = new PathSearch(path, selector, set, execution, memory);
             }
-            return several.find(batch, row, start, end);
+            if (accepts != null && selector.kind() == Selector.Kind.SHORTEST_GROUPS && selector.count() == 1) {
+ // without a predicate the search prunes by distance, so it is tried first
+ List<List<RelationshipValue>> shortest = several.find(batch, row, start, end, null);
+ List<List<RelationshipValue>> accepted = shortest.stream().filter(accepts).toList();
+ if (shortest.isEmpty() || !accepted.isEmpty()) { return accepted; } }
+ return several.find(batch, row, start, end, accepts);
         }
     }
 

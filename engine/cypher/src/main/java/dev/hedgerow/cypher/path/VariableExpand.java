@@ -24,7 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enumerates all trails with a length in a range, by depth-first search. A trail uses no
+ * Enumerates all paths with a length in a range, by depth-first search. Their mode decides about using a node or
  * relationship twice.
  *
  * @param relationships the slot that gets the list of relationships
@@ -71,6 +71,10 @@ public record VariableExpand(
         private final List<PathWalk> levels = new ArrayList<>();
         private final Reservation memory;
         private long[] walked = new long[16];
+
+/** The node before each walked relationship, and the last one. */
+ private long[] visited = new long[17];
+
         private int depth;
         private boolean walking;
         private int size;
@@ -118,7 +122,7 @@ public record VariableExpand(
             long start = in.entities(step.from().index())[row];
             if (start != GraphData.NONE) {
                 depth = 0;
-                walking = step.path().length().max() > 0;
+                visited[0] = start; walking = canGrow(in);
                 if (walking) {
                     level(0).open(start);
                 }
@@ -146,34 +150,29 @@ public record VariableExpand(
                 return;
             }
             long relationship = level.relationships[at];
-            if (isWalked(relationship) || step.used().contains(batch, row, relationship)) {
-                return;
-            }
-            long node = level.nodes[at];
+            long node = level.nodes[at]; if (repeats(relationship, node) || step.used().contains(batch, row, relationship)) { return; }
             if (depth == walked.length) {
-                walked = Arrays.copyOf(walked, 2 * depth);
+                walked = Arrays.copyOf(walked, 2 * depth); visited = Arrays.copyOf(visited, 2 * depth + 1);
             }
             walked[depth] = relationship;
-            depth++;
+            visited[++depth] = node;
             if (depth >= step.path().length().min()) {
                 add(batch, node);
             }
-            if (depth < step.path().length().max()) {
+            if (canGrow(batch)) {
                 level(depth).open(node);
             } else {
                 depth--;
             }
         }
 
-        private boolean isWalked(long relationship) {
-            execution.budget().step(depth >>> 4);
-            for (int i = 0; i < depth; i++) {
-                if (walked[i] == relationship) {
-                    return true;
-                }
-            }
-            return false;
-        }
+        private boolean canGrow(Batch batch) { return depth < step.path().length().max() && LengthLimit.allows(step.path().limit(), batch, row, depth + 1L); }
+
+ private boolean repeats(long relationship, long node) { return switch (step.path().mode()) {
+ case WALK -> false; case TRAIL -> contains(walked, depth, relationship); case ACYCLIC -> contains(visited, depth + 1, node); }; }
+
+ private boolean contains(long[] numbers, int count, long number) { execution.budget().step(count >>> 4);
+ for (int i = 0; i < count; i++) { if (numbers[i] == number) { return true; } } return false; }
 
         private void add(Batch batch, long node) {
             boolean matches =

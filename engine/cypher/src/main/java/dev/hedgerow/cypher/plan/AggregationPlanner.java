@@ -41,11 +41,15 @@ final class AggregationPlanner {
         this.scope = scope;
     }
 
-    /** Groups by an expression, unless it has aggregates. */
+    /** Groups by an expression, or by the imports next to its aggregates. */
     void addKey(Expression expression) {
         if (!Aggregates.isIn(expression)) {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
-        }
+        } else {
+ // as in Neo4j, an import next to an aggregate is a grouping key
+ var _ = ExpressionTree.replace(expression, each -> {
+ if (each instanceof Variable(String name, _) && scope.isImported(name)) { addKey(each); }
+ return Aggregates.isAggregate(each) ? each : null; }); }
     }
 
     private static Variable variable(String name) {
@@ -82,7 +86,7 @@ final class AggregationPlanner {
 
     /** Adds the steps and returns the scope of the rewritten expressions. */
     Scope plan(List<Step> steps) {
-        Scope grouped = Scope.EMPTY.withUngrouped(scope.visible().keySet());
+        Scope grouped = scope.onlyImports().withUngrouped(scope.visible().keySet());
         var slots = new ArrayList<Slot>();
         var assignments = new ArrayList<SlotAssignment>();
         for (Map.Entry<Expression, Variable> key : keys.entrySet()) {

@@ -45,7 +45,7 @@ record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph) im
 
     /** Whether a function returns another value each time. */
     static boolean isRandom(FunctionCall call) {
-        return RANDOM.contains(call.name());
+        return RANDOM.contains(call.name()) || call.name().endsWith(".realtime");
     }
 
     @Override

@@ -280,7 +280,7 @@ final class ExpressionCompiler {
                         }
                         return !first.equals(second);
                     };
-            case MATCHES -> new RegularExpressions(left, right);
+            case MATCHES -> (x, batch, row) -> x.context().patterns().matches(left.value(x, batch, row), right.value(x, batch, row));
             default ->
                     (x, batch, row) -> {
                         Object first = left.value(x, batch, row);
@@ -434,19 +434,16 @@ final class ExpressionCompiler {
                             : target);
         }
         List<MapProjection.Item> items = projection.items();
+// an entry wins over a property of the same name, wherever .* stands
+ boolean all = items.contains(new MapProjection.AllProperties());
         return (x, batch, row) -> {
             Object entity = target.value(x, batch, row);
             if (entity == null) {
                 return null;
             }
-            var map = new MapValue();
+            var map = new MapValue(); if (all) { map.putAll(Properties.all(entity), x.budget()); }
             for (int i = 0; i < items.size(); i++) {
-                if (items.get(i) instanceof MapProjection.AllProperties) {
-                    map.putAll(Properties.all(entity), x.budget());
-                } else {
-                    map.put(names.get(i), entries.get(i).value(x, batch, row), x.budget());
-                }
-            }
+                if (items.get(i) instanceof MapProjection.Entry) { map.put(names.get(i), entries.get(i).value(x, batch, row), x.budget()); } }
             return map;
         };
     }

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.plan;
+import dev.hedgerow.cypher.path.Repeat;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
@@ -51,12 +52,12 @@ import org.jspecify.annotations.Nullable;
  * are pushed down to the first step that binds their variables.
  */
 final class MatchPlanner {
-    /** Hidden name of a single relationship of a path. */
-    private static final String EACH = " each";
+    
 
     private final PlanContext context;
     private final ExpressionCompiler expressions;
-    private final QueryGraph graph;
+    private final PathPlanner paths;
+private final QueryGraph graph;
     private final PendingPredicates conditions = new PendingPredicates();
     private final Relationships relationships = new Relationships();
     private final Set<String> introduced;
@@ -67,41 +68,23 @@ final class MatchPlanner {
     /** The steps of a clause, and the variables after it. */
     record Plan(List<Step> steps, Scope scope) {}
 
-    private MatchPlanner(
-            PlanContext context,
-            ExpressionCompiler expressions,
-            List<Pattern> patterns,
-            Scope scope) {
-        this.context = context;
-        this.expressions = expressions;
-        this.scope = scope;
-        this.graph = new QueryGraph(patterns);
-        this.introduced =
-                patterns.stream()
-                        .flatMap(Pattern::variables)
-                        .filter(each -> !scope.contains(each))
-                        .collect(Collectors.toSet());
-    }
+    private MatchPlanner(PlanContext context, ExpressionCompiler expressions, PathPlanner paths, QueryGraph graph, Set<String> introduced, Scope scope) {
+ this.context = context; this.expressions = expressions; this.paths = paths; this.graph = graph; this.introduced = introduced; this.scope = scope; }
 
-    static Plan plan(
-            PlanContext context,
-            ExpressionCompiler expressions,
-            List<Pattern> patterns,
-            @Nullable Expression where,
-            Scope scope) {
-        var planner = new MatchPlanner(context, expressions, patterns, scope);
-        planner.graph
-                .conditions()
-                .forEach(each -> planner.conditions.add(each, planner.introduced));
-        if (where != null) {
-            planner.conditions.add(where, planner.introduced);
-        }
-        planner.bindKnown();
-        planner.links();
-        patterns.forEach(planner::path);
-        planner.filter();
-        return new Plan(planner.steps, planner.scope);
-    }
+ static Plan plan(PlanContext context, ExpressionCompiler expressions, List<Pattern> patterns, @Nullable Expression where, Scope scope) {
+ var paths = new PathPlanner(context, expressions, null);
+ Pattern first = patterns.getFirst();
+ return first.isSelected() && !first.isSimple() ? paths.selected(first, where, scope) : plan(context, expressions, paths, patterns, where, scope); }
+
+ static Plan plan(PlanContext context, ExpressionCompiler expressions, PathPlanner paths, List<Pattern> patterns, @Nullable Expression where, Scope scope) {
+ Set<String> introduced = patterns.stream().flatMap(Pattern::variables).filter(each -> !scope.contains(each)).collect(Collectors.toSet());
+ var predicates = new ArrayList<>(PathPredicates.conjuncts(where));
+ var graph = new QueryGraph(patterns.stream().map(each -> PathPredicates.absorb(each, patterns, predicates, introduced)).toList());
+ var planner = new MatchPlanner(context, expressions, paths, graph, introduced, scope);
+ graph.conditions().forEach(each -> planner.conditions.add(each, introduced));
+ predicates.forEach(each -> planner.conditions.add(each, introduced));
+ planner.bindKnown(); planner.links(); patterns.forEach(planner::path); planner.filter();
+ return new Plan(planner.steps, planner.scope); }
 
     private boolean isKnown(Set<String> variables) {
         return variables.stream()
@@ -194,20 +177,15 @@ final class MatchPlanner {
     }
 
     /** Whether the conditions on the relationships of a path can be checked. */
-    private boolean isReady(RelationshipPattern relationship) {
-        Predicate<Expression> ready =
-                each -> isKnown(PendingPredicates.variables(each, introduced));
-        if (!QueryGraph.conditions(EACH, relationship.properties(), null).stream()
-                .allMatch(ready)) {
-            return false;
-        }
-        if (relationship.where() == null) {
-            return true;
-        }
-        var names = new HashSet<>(PendingPredicates.variables(relationship.where(), introduced));
-        names.remove(relationship.variable());
-        return isKnown(names);
-    }
+    private boolean isReady(Link link) {
+ RelationshipPattern relationship = link.relationship();
+ var names = new HashSet<String>();
+ if (relationship.where() != null) { names.addAll(PendingPredicates.variables(relationship.where(), introduced)); }
+ if (link.isSelected() && link.pattern().where() != null) { names.addAll(PendingPredicates.variables(link.pattern().where(), introduced)); names.remove(link.pattern().path()); }
+ if (relationship.group() != null) { names.addAll(ReferencedVariables.of(relationship.group())); }
+ relationship.variables().forEach(names::remove);
+ if (relationship.properties() != null) { names.addAll(PendingPredicates.variables(relationship.properties(), introduced)); }
+ return isKnown(names); }
 
     /**
      * About how many rows a relationship gives for each row; infinite when it cannot be followed
@@ -217,7 +195,7 @@ final class MatchPlanner {
         context.budget().step();
         RelationshipPattern relationship = link.relationship();
         boolean path = link.isSelected() || relationship.length() != null;
-        if (path && !isReady(relationship)) {
+        if (path && !isReady(link)) {
             return Double.MAX_VALUE;
         }
         boolean left = isKnown(link.left());
@@ -294,8 +272,7 @@ final class MatchPlanner {
 
     private void follow(Link link) {
         RelationshipPattern relationship = link.relationship();
-        if (relationship.length() == null && isKnown(relationship.variable())) {
-            ends(link);
+        if (relationship.length() == null && isKnown(relationship.variable())) { if (link.isSelected()) { QueryGraph.conditions(relationship.variable(), relationship.properties(), relationship.where()).forEach(each -> conditions.add(each, introduced)); PathPredicates.conjuncts(link.pattern().where()).forEach(each -> conditions.add(each, introduced)); } ends(link);
             return;
         }
         if (link.isSelected()) {
@@ -310,7 +287,7 @@ final class MatchPlanner {
         Direction direction =
                 backwards ? relationship.direction().reversed() : relationship.direction();
         LabelExpression labels = into ? null : labels(relationship, direction, to);
-        var used = relationships.used(relationship.types());
+        var used = relationships.used(link);
         if (relationship.length() == null) {
             Slot target = into ? scope.slot(to) : introduce(to, Slot.Kind.NODE);
             Slot slot = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
@@ -327,14 +304,27 @@ final class MatchPlanner {
             relationships.add(slot, relationship.types());
             return;
         }
-        PathStep path = pathStep(relationship, relationship.length());
+        if (relationship.group() != null) { repeat(link, relationship.group(), backwards); return; }
+ PathStep path = paths.step(link, scope);
         Slot target = into ? scope.slot(to) : introduce(to, Slot.Kind.NODE);
         Slot slot = list(relationship);
         steps.add(new VariableExpand(source, slot, target, path, into, backwards, labels, used));
         relationships.add(slot, relationship.types());
     }
 
-    /** The condition on a node, unless the types of the relationships imply it. */
+    private void repeat(Link link, Pattern group, boolean backwards) {
+ String to = backwards ? link.left() : link.right();
+ boolean into = isKnown(to);
+ Slot source = scope.slot(backwards ? link.right() : link.left());
+ Repeat.Group once = paths.group(link, group, backwards, scope);
+ Slot target = into ? scope.slot(to) : context.slot(Slot.Kind.NODE);
+ if (!into) { end(to, target); }
+ Slot list = introduce(link.relationship().variable(), Slot.Kind.VALUE);
+ steps.add(new Repeat(source, list, target, into, once, relationships.used(link)));
+ relationships.add(list, null);
+ for (String name : group.variables().filter(each -> !each.startsWith(" ")).distinct().toList()) { assign(name, PathPlanner.groupVariable(name, group, scope.slot(link.left()), list)); } }
+
+ /** The condition on a node, unless the types of the relationships imply it. */
     private @Nullable LabelExpression labels(
             RelationshipPattern relationship, Direction direction, String node) {
         LabelExpression labels = graph.nodes().get(node);
@@ -367,22 +357,7 @@ final class MatchPlanner {
         return slot;
     }
 
-    /**
-     * In {@code [r* {since: x} WHERE y]}, {@code r} is one relationship in {@code y}, but in {@code
-     * x} it is the list that an earlier clause found.
-     */
-    private PathStep pathStep(RelationshipPattern relationship, Length length) {
-        Slot each = context.slot(Slot.Kind.RELATIONSHIP);
-        var compiled = new ArrayList<CompiledExpression>();
-        Scope properties = scope.with(EACH, each);
-        QueryGraph.conditions(EACH, relationship.properties(), null)
-                .forEach(condition -> compiled.add(expressions.compile(condition, properties)));
-        if (relationship.where() != null) {
-            Scope inner = scope.with(relationship.variable(), each);
-            compiled.add(expressions.compile(relationship.where(), inner));
-        }
-        return new PathStep(relationship.types(), relationship.direction(), length, each, compiled);
-    }
+    
 
     /**
      * The shortest paths do not depend on what other patterns found, since the order in which the
@@ -391,7 +366,7 @@ final class MatchPlanner {
     private void selected(Link link) {
         RelationshipPattern relationship = link.relationship();
         Length length = relationship.length();
-        PathStep path = pathStep(relationship, length == null ? new Length(1, 1) : length);
+        PathStep path = paths.step(link, scope);
         Slot list = length == null ? context.slot(Slot.Kind.VALUE) : list(relationship);
         steps.add(
                 new ShortestPaths(
@@ -399,7 +374,7 @@ final class MatchPlanner {
                         list,
                         scope.slot(link.right()),
                         path,
-                        link.pattern().selector()));
+                        link.pattern().selector(), paths.predicate(link, list, scope)));
         if (length == null) {
             Slot single = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
             steps.add(new ValueToEntity(firstOf(list), single));
@@ -438,7 +413,7 @@ final class MatchPlanner {
                         right,
                         relationship.types(),
                         relationship.direction(),
-                        relationships.used(relationship.types())));
+                        relationships.used(link)));
         relationships.add(slot, relationship.types());
         end(link.left(), left);
         end(link.right(), right);
@@ -470,21 +445,8 @@ final class MatchPlanner {
     }
 
     private void path(Pattern pattern) {
-        if (pattern.path() == null) {
-            return;
-        }
-        Slot first = scope.slot(pattern.nodes().getFirst().variable());
-        var elements = new LinkedHashMap<String, Slot>();
-        pattern.relationships()
-                .forEach(each -> elements.put(each.variable(), scope.slot(each.variable())));
-        var slots = new ArrayList<>(elements.values());
-        var reads = SlotBits.union(SlotBits.of(first), SlotBits.of(slots));
-        var evaluator = new PathEvaluator(first, slots);
-        Slot path = introduce(pattern.path(), Slot.Kind.VALUE);
-        steps.add(
-                new Project(
-                        List.of(
-                                new SlotAssignment(
-                                        path, new CompiledExpression(evaluator, reads, "path")))));
-    }
+ if (pattern.mode() == Pattern.Mode.ACYCLIC) { steps.add(new Filter(PathPlanner.isAcyclic(PathPlanner.path(pattern, scope)))); }
+ if (pattern.path() != null) { assign(pattern.path(), PathPlanner.path(pattern, scope)); } }
+
+ private void assign(String name, CompiledExpression value) { steps.add(new Project(List.of(new SlotAssignment(introduce(name, Slot.Kind.VALUE), value)))); }
 }

@@ -28,13 +28,7 @@ final class PendingPredicates {
      * @param pattern all variables that the pattern introduces
      */
     void add(Expression expression, Set<String> pattern) {
-        if (expression instanceof BinaryOperation(BinaryOperator operator, var left, var right, _)
-                && operator == BinaryOperator.AND) {
-            add(left, pattern);
-            add(right, pattern);
-            return;
-        }
-        conditions.add(new Condition(expression, variables(expression, pattern)));
+        PathPredicates.conjuncts(expression).forEach(each -> conditions.add(new Condition(each, variables(each, pattern))));
     }
 
     /** The variables of the pattern that an expression names. */

@@ -37,7 +37,7 @@ final class ProjectionPlanner {
         this.steps = steps;
     }
 
-    /** Plans a projection and returns its columns. */
+    /** Plans a projection and returns its columns, without the imports of the subquery. */
     Scope plan(Projection projection, @Nullable Expression where, Scope scope) {
         boolean grouped =
                 projection.items().stream().anyMatch(each -> Aggregates.isIn(each.expression()));
@@ -65,7 +65,7 @@ final class ProjectionPlanner {
         var assignments = new ArrayList<SlotAssignment>();
         Scope columns = columns(projection, rewritten, scope, source, assignments);
         Scope others = grouping == null ? source : source.internal();
-        Scope visible = projection.distinct() ? columns : others.withAll(columns);
+        Scope visible = (projection.distinct() ? scope.onlyImports() : others).withAll(columns);
         if (projection.distinct()) {
             project(assignments);
             steps.add(new Distinct(List.copyOf(columns.visible().values())));

@@ -31,13 +31,13 @@ final class QueryGraph {
     /** A relationship between two nodes of the pattern. */
     record Link(RelationshipPattern relationship, String left, String right, Pattern pattern) {
         boolean isSelected() {
-            return pattern.selector().kind() != Pattern.Selector.Kind.ALL;
+            return pattern.isSelected();
         }
     }
 
     QueryGraph(List<Pattern> patterns) {
         for (Pattern pattern : patterns) {
-            pattern.nodes().forEach(this::add);
+            pattern.nodes().forEach(this::add); if (pattern.where() != null && !pattern.isSelected()) { conditions.add(pattern.where()); }
             for (int i = 0; i < pattern.relationships().size(); i++) {
                 RelationshipPattern relationship = pattern.relationships().get(i);
                 String left = pattern.nodes().get(i).variable();
@@ -45,7 +45,7 @@ final class QueryGraph {
                 links.add(new Link(relationship, left, right, pattern));
                 degrees.merge(left, 1, Integer::sum);
                 degrees.merge(right, 1, Integer::sum);
-                if (relationship.length() == null) {
+                if (relationship.length() == null && !pattern.isSelected()) {
                     conditions.addAll(
                             conditions(
                                     relationship.variable(),

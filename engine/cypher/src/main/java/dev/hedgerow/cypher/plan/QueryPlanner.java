@@ -1,4 +1,6 @@
 package dev.hedgerow.cypher.plan;
+import java.util.stream.Collectors;
+import java.util.Objects;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ast.Clause;
@@ -56,9 +58,9 @@ public final class QueryPlanner {
         return new Planned(plan, planner.context.layout());
     }
 
-    /** Plans a query or subquery that can use some variables. */
+    /** Plans a query, or a subquery that imports some variables. */
     QueryPlan plan(Query query, Scope outer) {
-        return plan(query, _ -> outer, false);
+        return plan(query, _ -> outer.imported(), false);
     }
 
     /**
@@ -98,16 +100,9 @@ public final class QueryPlanner {
     /** Copies the columns of one part to the slots that all parts share. */
     private static Step copy(List<Column> from, List<Column> to) {
         var assignments = new ArrayList<SlotAssignment>();
-        for (int i = 0; i < to.size(); i++) {
-            Slot slot = from.get(i).slot();
-            assignments.add(
-                    new SlotAssignment(
-                            to.get(i).slot(),
-                            new CompiledExpression(
-                                    VariableEvaluators.variable(slot),
-                                    SlotBits.of(slot),
-                                    from.get(i).name())));
-        }
+        Map<String, Slot> slots = from.stream().collect(Collectors.toMap(Column::name, Column::slot));
+ for (Column column : to) { Slot slot = Objects.requireNonNull(slots.get(column.name()));
+ assignments.add(new SlotAssignment(column.slot(), new CompiledExpression(VariableEvaluators.variable(slot), SlotBits.of(slot), column.name()))); }
         return new Project(assignments);
     }
 
@@ -153,8 +148,7 @@ public final class QueryPlanner {
                 return scope.with(variable.name(), slot);
             }
             case Clause.With(var projection, Expression where) -> {
-                return new ProjectionPlanner(context, expressions, steps)
-                        .plan(projection, where, scope);
+                return scope.onlyImports().withAll(new ProjectionPlanner(context, expressions, steps).plan(projection, where, scope));
             }
             case Clause.Create(var patterns) -> {
                 return updates.create(patterns, scope);
@@ -224,19 +218,14 @@ public final class QueryPlanner {
         QueryPlan plan =
                 plan(
                         call.query(),
-                        part ->
-                                call.importsAll()
-                                                || (call.scope() == null
-                                                        && SubqueryImports.isFirst(part))
-                                        ? scope
-                                        : imported,
+                        part -> call.scope() == null && SubqueryImports.isFirst(part) ? scope.local() : (call.importsAll() ? scope : imported).imported(),
                         call.optional());
         if (plan.isUpdate()) {
             steps.add(new ReadAll());
         }
         List<Slot> results = plan.columns().stream().map(Column::slot).toList();
         boolean returns =
-                call.query().parts().getFirst().clauses().getLast() instanceof Clause.Return;
+                call.query().parts().getFirst().returnsRows();
         steps.add(new Apply(plan, call.optional(), returns, results));
         if (plan.isUpdate()) {
             // a later LIMIT must not end the changes

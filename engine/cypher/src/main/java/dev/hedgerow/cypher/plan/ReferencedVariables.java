@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.plan;
+import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -32,7 +33,9 @@ final class ReferencedVariables {
         return mentioned.names;
     }
 
-    private void expression(@Nullable Expression expression) {
+    static Set<String> of(Pattern pattern) { var mentioned = new ReferencedVariables(); mentioned.pattern(pattern); return mentioned.names; }
+
+private void expression(@Nullable Expression expression) {
         var _ =
                 ExpressionTree.contains(
                         expression,
@@ -98,7 +101,7 @@ final class ReferencedVariables {
     }
 
     private void pattern(Pattern pattern) {
-        pattern.variables().forEach(names::add);
+        pattern.variables().forEach(names::add); expression(pattern.where()); pattern.relationships().stream().flatMap(each -> Stream.ofNullable(each.group())).forEach(this::pattern);
         pattern.nodes()
                 .forEach(each -> {
                     expression(each.properties());

@@ -1,4 +1,6 @@
 package dev.hedgerow.cypher.plan;
+import dev.hedgerow.cypher.plan.QueryGraph.Link;
+import dev.hedgerow.cypher.ast.Pattern;
 
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Slot;
@@ -20,8 +22,8 @@ final class Relationships {
         found.add(new Found(slot, types));
     }
 
-    /** Those that could be the same as one with some types. */
-    UsedRelationships used(@Nullable LabelExpression types) {
+    /** Those that a link could match again, and must not. */
+    UsedRelationships used(Link link) { if (link.pattern().mode() == Pattern.Mode.WALK) { return UsedRelationships.NONE; } LabelExpression types = link.relationship().types();
         return new UsedRelationships(
                 found.stream()
                         .filter(each -> !areDisjoint(each.types(), types))

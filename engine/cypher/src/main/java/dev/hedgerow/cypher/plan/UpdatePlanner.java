@@ -1,4 +1,10 @@
 package dev.hedgerow.cypher.plan;
+import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.MapLiteral;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import java.util.LinkedHashMap;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Clause;
@@ -138,7 +144,7 @@ final class UpdatePlanner {
         if (pattern.path() == null) {
             return scope;
         }
-        Slot first = scope.slot(pattern.nodes().getFirst().variable());
+        Slot first = entity(scope.slot(pattern.nodes().getFirst().variable()));
         List<Slot> relationships =
                 pattern.relationships().stream().map(each -> scope.slot(each.variable())).toList();
         Slot path = context.slot(Slot.Kind.VALUE);
@@ -154,15 +160,7 @@ final class UpdatePlanner {
 
     Scope merge(Clause.Merge merge, Scope outer) {
         Pattern pattern = merge.pattern();
-        var plain =
-                new Pattern(
-                        null,
-                        pattern.nodes(),
-                        pattern.relationships(),
-                        pattern.selector(),
-                        pattern.position());
-        MatchPlanner.Plan search =
-                MatchPlanner.plan(context, expressions, List.of(plain), null, outer);
+        Pattern plain = pattern.withPath(null); MatchPlanner.Plan search = MatchPlanner.plan(context, expressions, List.of(searched(plain)), null, outer);
         var results = new ArrayList<Slot>();
         Scope scope = outer;
         for (String variable : plain.variables().distinct().toList()) {
@@ -187,7 +185,19 @@ final class UpdatePlanner {
         return path(pattern, scope);
     }
 
-    void set(List<Clause.SetItem> items, Scope scope) {
+    /** The pattern with its values as they would be stored, so that a second MERGE finds the first. */
+ private static Pattern searched(Pattern pattern) {
+ return new Pattern(null, pattern.nodes().stream().map(each -> new NodePattern(each.variable(), each.labels(), asStored(each.properties()), null, each.position())).toList(),
+ pattern.relationships().stream().map(each -> new RelationshipPattern(each.variable(), each.types(), asStored(each.properties()), null, each.direction(), null, each.position())).toList(),
+ pattern.selector(), pattern.mode(), null, pattern.position()); }
+
+ private static @Nullable Expression asStored(@Nullable Expression properties) {
+ if (!(properties instanceof MapLiteral map)) { return properties; }
+ var entries = new LinkedHashMap<>(map.entries());
+ entries.replaceAll((_, value) -> value instanceof Literal ? value : new FunctionCall(FunctionLibrary.AS_STORED, false, List.of(value), Position.START));
+ return new MapLiteral(entries); }
+
+ void set(List<Clause.SetItem> items, Scope scope) {
         steps.add(new SetProperties(changes(items, scope)));
     }
 
@@ -195,11 +205,7 @@ final class UpdatePlanner {
         return items.stream()
                 .<PropertyChange>map(item ->
                         switch (item) {
-                            case Clause.SetItem.Property(var target, Expression value) ->
-                                    new PropertyChange.Property(
-                                            expressions.compile(target.target(), scope),
-                                            target.property(),
-                                            expressions.compile(value, scope));
+                            case Clause.SetItem.Assignments(var all) -> new PropertyChange.Assignments(expressions.compile(all.getFirst().target().target(), scope), all.stream().map(each -> each.target().property()).toList(), all.stream().map(each -> expressions.compile(each.value(), scope)).toList());
                             case Clause.SetItem.AllProperties(var target, var value, var replace) ->
                                     new PropertyChange.AllProperties(
                                             expressions.compile(target, scope),
@@ -220,10 +226,7 @@ final class UpdatePlanner {
                         .<PropertyChange>map(item ->
                                 switch (item) {
                                     case Clause.RemoveItem.Property(var target) ->
-                                            new PropertyChange.Property(
-                                                    expressions.compile(target.target(), scope),
-                                                    target.property(),
-                                                    null);
+                                            new PropertyChange.Assignments(expressions.compile(target.target(), scope), List.of(target.property()), List.of(expressions.compile(new Literal(null), scope)));
                                     case Clause.RemoveItem.Labels(var target, var labels) ->
                                             new PropertyChange.Labels(
                                                     expressions.compile(target, scope),

@@ -97,11 +97,11 @@ final class ExpressionAnalyzer {
             }
             case ListLiteral(List<Expression> items) -> checkAll(items, variables);
             case MapLiteral map -> map.entries().values().forEach(each -> check(each, variables));
-            case BinaryOperation operation -> binary(operation, variables, condition);
+            case BinaryOperation operation -> binary(operation, variables);
             case Comparison(List<Expression> terms, _, _) -> checkAll(terms, variables);
             case UnaryOperation(UnaryOperator operator, Expression operand, _) -> {
                 boolean not = operator == UnaryOperator.NOT;
-                check(operand, variables, condition && not);
+                check(operand, variables, not);
                 if (not) {
                     checkTruth(operand, variables);
                 }
@@ -113,12 +113,7 @@ final class ExpressionAnalyzer {
             case CaseExpression cases -> cases(cases, variables);
             case FunctionCall call -> functions.check(call, variables);
             case ListComprehension list -> comprehension(list, variables);
-            case Quantifier quantifier -> {
-                check(quantifier.list(), variables);
-                refuseAggregates(quantifier.where());
-                StaticType element = elementType(quantifier.list(), variables);
-                check(quantifier.where(), variables.with(quantifier.variable(), element), true);
-            }
+            case Quantifier quantifier -> quantifier(quantifier, variables);
             case Reduce reduce -> {
                 check(reduce.initial(), variables);
                 check(reduce.list(), variables);
@@ -137,7 +132,11 @@ final class ExpressionAnalyzer {
         }
     }
 
-    private void comprehension(ListComprehension list, Variables variables) {
+    private void quantifier(Quantifier quantifier, Variables variables) { check(quantifier.list(), variables);
+ if (quantifier.where() == null) { throw CypherError.UNEXPECTED_SYNTAX.at(quantifier.variable().position(), "The predicate is missing. Add WHERE."); }
+ refuseAggregates(quantifier.where()); StaticType element = elementType(quantifier.list(), variables); check(quantifier.where(), variables.with(quantifier.variable(), element), true); }
+
+ private void comprehension(ListComprehension list, Variables variables) {
         check(list.list(), variables);
         Variables inner = variables.with(list.variable());
         refuseAggregates(list.where());
@@ -172,10 +171,10 @@ final class ExpressionAnalyzer {
         names.checkProperty(property, type);
     }
 
-    private void binary(BinaryOperation operation, Variables variables, boolean condition) {
+    private void binary(BinaryOperation operation, Variables variables) {
         boolean logical = operation.operator().isLogical();
-        check(operation.left(), variables, condition && logical);
-        check(operation.right(), variables, condition && logical);
+        check(operation.left(), variables, logical);
+        check(operation.right(), variables, logical);
         if (logical) {
             checkTruth(operation.left(), variables);
             checkTruth(operation.right(), variables);

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.semantic;
+import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
@@ -41,7 +42,8 @@ final class PatternAnalyzer {
                 use(node.variable(), StaticType.NODE, variables, predicate, node.position());
             }
             for (RelationshipPattern each : pattern.relationships()) {
-                if (!relationships.add(each.variable())) {
+                boolean repeatable = pattern.mode() == Pattern.Mode.WALK && each.length() == null;
+ if (!relationships.add(each.variable()) && !repeatable) {
                     throw CypherError.RELATIONSHIP_UNIQUENESS_VIOLATION.at(
                             each.position(),
                             "A pattern cannot use the relationship '%s' twice."
@@ -55,10 +57,16 @@ final class PatternAnalyzer {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }
         }
-        for (Pattern pattern : patterns) {
-            pattern.nodes().forEach(each -> contents(each, variables));
-            pattern.relationships().forEach(each -> contents(each, variables));
-        }
+        groups(patterns, variables);
+ for (Pattern pattern : patterns) { pattern.nodes().forEach(each -> contents(each, variables)); pattern.relationships().forEach(each -> contents(each, variables)); expressions.checkCondition(pattern.where(), variables); } }
+
+ /** A variable of a quantified path pattern is one element inside it, and a list outside. */
+ private void groups(List<Pattern> patterns, Variables variables) {
+ List<Pattern> groups = patterns.stream().flatMap(each -> each.relationships().stream()).flatMap(each -> Stream.ofNullable(each.group())).toList();
+ Variables outside = variables.copy();
+ for (Pattern group : groups) {
+ group.variables().distinct().forEach(name -> variables.declare(name, StaticType.LIST, group.position()));
+ match(List.of(group), outside.copy()); }
     }
 
     private void contents(NodePattern node, Variables variables) {
@@ -159,7 +167,7 @@ final class PatternAnalyzer {
             Pattern pattern, NodePattern node, Variables variables, boolean merge) {
         if (merge) {
             refuseParameter(node.properties(), node.position());
-        }
+        } if (node.labels() != null && !isConjunction(node.labels())) { throw CypherError.UNEXPECTED_SYNTAX.at(node.position(), "The labels of a new node cannot use |, ! or %."); }
         labels(node.labels(), StaticType.NODE, node.position());
         properties(node.properties(), StaticType.NODE, variables, node.position());
         if (variables.contains(node.variable())) {
@@ -174,7 +182,9 @@ final class PatternAnalyzer {
         }
     }
 
-    private void createdRelationship(
+    private static boolean isConjunction(LabelExpression labels) { return labels instanceof LabelExpression.Name || (labels instanceof LabelExpression.And(var operands) && operands.stream().allMatch(PatternAnalyzer::isConjunction)); }
+
+ private void createdRelationship(
             RelationshipPattern relationship, Variables variables, boolean merge) {
         Position position = relationship.position();
         if (relationship.length() != null) {

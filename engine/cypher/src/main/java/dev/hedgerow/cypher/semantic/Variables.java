@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.semantic;
+import java.util.Set;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression.Variable;
@@ -15,17 +16,27 @@ import java.util.Map;
 final class Variables {
     private final Map<String, StaticType> types;
 
-    Variables() {
-        this(new LinkedHashMap<>());
-    }
+    /** Variables of the outer query. They stay in scope until the end of the subquery. */
+ private final Set<String> imports;
 
-    private Variables(Map<String, StaticType> types) {
-        this.types = types;
-    }
+ Variables() { this(new LinkedHashMap<>(), Set.of()); }
 
-    Variables copy() {
-        return new Variables(new LinkedHashMap<>(types));
-    }
+ private Variables(Map<String, StaticType> types, Set<String> imports) { this.types = types; this.imports = imports; }
+
+ Variables copy() { return new Variables(new LinkedHashMap<>(types), imports); }
+
+ /** The variables of a subquery that imports all of these. */
+ Variables imported() { return new Variables(new LinkedHashMap<>(types), Set.copyOf(types.keySet())); }
+
+ /** The variables for an importing {@code WITH}, after which a projection can drop them. */
+ Variables local() { return new Variables(new LinkedHashMap<>(types), Set.of()); }
+
+ /** What is left after a projection without columns. */
+ Variables onlyImports() { Variables copy = copy(); copy.types.keySet().retainAll(imports); return copy; }
+
+ Set<String> imports() { return imports; }
+
+boolean isImported(String name) { return imports.contains(name); }
 
     /** A copy with one more variable, which hides an outer one of the same name. */
     Variables with(Variable variable) {
@@ -68,9 +79,9 @@ final class Variables {
         return type;
     }
 
-    /** The visible names in their order. */
+    /** The names that {@code *} stands for, in their order. */
     List<String> names() {
-        return types.keySet().stream().filter(name -> !name.startsWith(" ")).toList();
+        return types.keySet().stream().filter(name -> !name.startsWith(" ") && !isImported(name)).toList();
     }
 
     void replaceBy(Variables others) {

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.temporal;
+import java.util.Locale;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
@@ -22,7 +23,7 @@ public final class TemporalComponents {
      *
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID when the type does not have it
      */
-    public static Object get(Object value, String name) {
+    public static Object get(Object value, String written) { String name = written.toLowerCase(Locale.ROOT);
         Object component = value instanceof DurationValue duration ? of(duration, name) : null;
         LocalDate date = TemporalType.date(value);
         if (date != null) {
@@ -37,7 +38,7 @@ public final class TemporalComponents {
         }
         if (component == null) {
             throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                    CypherError.Type.TYPE, "%s has no component '%s'.".formatted(value, name));
+                    CypherError.Type.TYPE, "%s has no component '%s'.".formatted(value, written));
         }
         return component;
     }
@@ -48,11 +49,11 @@ public final class TemporalComponents {
             case "quarter" -> (long) date.get(IsoFields.QUARTER_OF_YEAR);
             case "month" -> (long) date.getMonthValue();
             case "week" -> (long) date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
-            case "weekYear" -> (long) date.get(IsoFields.WEEK_BASED_YEAR);
+            case "weekyear" -> (long) date.get(IsoFields.WEEK_BASED_YEAR);
             case "day" -> (long) date.getDayOfMonth();
-            case "ordinalDay" -> (long) date.getDayOfYear();
-            case "weekDay", "dayOfWeek" -> (long) date.getDayOfWeek().getValue();
-            case "dayOfQuarter" -> (long) date.get(IsoFields.DAY_OF_QUARTER);
+            case "ordinalday" -> (long) date.getDayOfYear();
+            case "weekday", "dayofweek" -> (long) date.getDayOfWeek().getValue();
+            case "dayofquarter", "quarterday" -> (long) date.get(IsoFields.DAY_OF_QUARTER);
             default -> null;
         };
     }
@@ -83,10 +84,10 @@ public final class TemporalComponents {
         return switch (name) {
             case "timezone" -> zone.toString();
             case "offset" -> offset.toString();
-            case "offsetMinutes" -> offset.getTotalSeconds() / 60L;
-            case "offsetSeconds" -> (long) offset.getTotalSeconds();
-            case "epochSeconds" -> value instanceof ZonedDateTime at ? at.toEpochSecond() : null;
-            case "epochMillis" ->
+            case "offsetminutes" -> offset.getTotalSeconds() / 60L;
+            case "offsetseconds" -> (long) offset.getTotalSeconds();
+            case "epochseconds" -> value instanceof ZonedDateTime at ? at.toEpochSecond() : null;
+            case "epochmillis" ->
                     value instanceof ZonedDateTime at ? at.toInstant().toEpochMilli() : null;
             default -> null;
         };
@@ -110,15 +111,15 @@ public final class TemporalComponents {
             case "microseconds" ->
                     Math.addExact(Math.multiplyExact(seconds, 1_000_000L), nanoseconds / 1_000);
             case "nanoseconds" -> Math.addExact(Math.multiplyExact(seconds, SECOND), nanoseconds);
-            case "quartersOfYear" -> months / 3 % 4;
-            case "monthsOfQuarter" -> months % 3;
-            case "monthsOfYear" -> months % 12;
-            case "daysOfWeek" -> duration.days() % 7;
-            case "minutesOfHour" -> seconds / 60 % 60;
-            case "secondsOfMinute" -> seconds % 60;
-            case "millisecondsOfSecond" -> nanoseconds / 1_000_000L;
-            case "microsecondsOfSecond" -> nanoseconds / 1_000L;
-            case "nanosecondsOfSecond" -> (long) nanoseconds;
+            case "quartersofyear" -> months / 3 % 4;
+            case "monthsofquarter" -> months % 3;
+            case "monthsofyear" -> months % 12;
+            case "daysofweek" -> duration.days() % 7;
+            case "minutesofhour" -> seconds / 60 % 60;
+            case "secondsofminute" -> seconds % 60;
+            case "millisecondsofsecond" -> nanoseconds / 1_000_000L;
+            case "microsecondsofsecond" -> nanoseconds / 1_000L;
+            case "nanosecondsofsecond" -> (long) nanoseconds;
             default -> null;
         };
     }

@@ -59,11 +59,7 @@ public record Foreach(CompiledExpression list, Slot element, QueryPlan clauses) 
         if (value == null) {
             return;
         }
-        if (!(value instanceof List<?> elements)) {
-            throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                    "FOREACH needs a list, not %s.".formatted(ValueFormat.described(value)));
-        }
-        for (Object each : elements) {
+        for (Object each : value instanceof List<?> elements ? elements : List.of(value)) {
             batch.values(element.index())[row] = each;
             run.open(batch, row);
             while (run.next() != null) {

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.update;
+import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
@@ -19,14 +20,9 @@ public sealed interface PropertyChange {
     /** Everything that the change reads. */
     List<CompiledExpression> expressions();
 
-    /** Sets a property, or removes it when there is no value. */
-    record Property(CompiledExpression target, String name, @Nullable CompiledExpression value)
-            implements PropertyChange {
-        @Override
-        public List<CompiledExpression> expressions() {
-            return value == null ? List.of(target) : List.of(target, value);
-        }
-    }
+    /** Computes all values, then sets the properties; null removes one. */
+ record Assignments(CompiledExpression target, List<String> names, List<CompiledExpression> values) implements PropertyChange {
+ @Override public List<CompiledExpression> expressions() { return Stream.concat(Stream.of(target), values.stream()).toList(); } }
 
     /** Sets all properties of a map. */
     record AllProperties(CompiledExpression target, CompiledExpression value, boolean replace)
@@ -53,22 +49,15 @@ public sealed interface PropertyChange {
             return;
         }
         switch (this) {
-            case Property(_, String name, CompiledExpression value) -> {
-                var properties = PropertyMaps.copy(execution.graph(), entity);
-                PropertyMaps.put(
-                        execution,
-                        properties,
-                        name,
-                        value == null ? null : value.evaluator().value(execution, batch, row));
+            case Assignments(_, List<String> names, List<CompiledExpression> values) -> { var properties = PropertyMaps.copy(execution.graph(), entity);
+ for (int i = 0; i < names.size(); i++) { PropertyMaps.put(execution, properties, names.get(i), values.get(i).evaluator().value(execution, batch, row)); }
                 PropertyMaps.write(execution, entity, properties);
             }
             case AllProperties(_, CompiledExpression value, boolean replace) -> {
                 Object map = value.evaluator().value(execution, batch, row);
-                if (map == null && !replace) {
-                    return;
-                }
+                if (map == null) { throw CypherError.INVALID_ARGUMENT_TYPE.of(CypherError.Type.TYPE, "SET needs a map, but %s is null. Use coalesce(…, {}).".formatted(value.text())); }
                 var properties = PropertyMaps.copy(execution.graph(), entity);
-                var added = map == null ? java.util.Map.<String, Object>of() : Properties.all(map);
+                var added = Properties.all(map);
                 if (replace) {
                     properties.clear();
                 }

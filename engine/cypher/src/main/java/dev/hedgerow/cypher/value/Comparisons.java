@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.value;
+import java.util.Objects;
 
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
@@ -46,7 +47,7 @@ public final class Comparisons {
                             first.keySet().stream().<@Nullable Object>map(second::get).iterator())
                     : (Boolean) false;
         }
-        return sameMoment(left, right) || left.equals(right);
+        return left.equals(right);
     }
 
     private static @Nullable Boolean allEqual(
@@ -63,14 +64,7 @@ public final class Comparisons {
         return known ? true : null;
     }
 
-    private static boolean sameMoment(Object left, Object right) {
-        if (left instanceof ZonedDateTime first && right instanceof ZonedDateTime second) {
-            return moments(first, second) == 0;
-        }
-        return left instanceof OffsetTime first
-                && right instanceof OffsetTime second
-                && first.isEqual(second);
-    }
+    
 
     /** Whether a comparison holds; null when that is unknown or the types have no common order. */
     public static @Nullable Boolean holds(
@@ -91,7 +85,10 @@ public final class Comparisons {
             return holds(operator, first, second);
         }
         Integer order = compare(left, right);
-        return order == null ? null : (Boolean) operator.accepts(order);
+ if (order == null) {
+ // values without an order still satisfy <= and >= if they are equal
+ return operator.accepts(0) && Objects.equals(equal(left, right), true) ? true : null; }
+ return operator.accepts(order);
     }
 
     private static @Nullable Boolean holds(
@@ -118,17 +115,14 @@ public final class Comparisons {
             case LocalDateTime first when right instanceof LocalDateTime second ->
                     first.compareTo(second);
             case ZonedDateTime first when right instanceof ZonedDateTime second ->
-                    moments(first, second);
+                    first.compareTo(second);
             case OffsetTime first when right instanceof OffsetTime second ->
-                    Long.compare(nanoseconds(first), nanoseconds(second));
+                    first.compareTo(second);
             case null, default -> null;
         };
     }
 
-    private static int moments(ZonedDateTime left, ZonedDateTime right) {
-        int order = Long.compare(left.toEpochSecond(), right.toEpochSecond());
-        return order == 0 ? Integer.compare(left.getNano(), right.getNano()) : order;
-    }
+    
 
     /** Code points in their order, as UTF-8 has it; UTF-16 puts surrogates before some others. */
     private static int text(String left, String right) {
@@ -145,10 +139,7 @@ public final class Comparisons {
         return Integer.compare(left.length(), right.length());
     }
 
-    private static long nanoseconds(OffsetTime time) {
-        return time.toLocalTime().toNanoOfDay()
-                - time.getOffset().getTotalSeconds() * 1_000_000_000L;
-    }
+    
 
     /**
      * The order of {@code ORDER BY}, {@code min} and {@code max}: every value has a place in it.

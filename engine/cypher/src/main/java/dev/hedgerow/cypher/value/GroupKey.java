@@ -40,8 +40,7 @@ public final class GroupKey {
                 map.forEach((key, element) -> keys.put(String.valueOf(key), of(element, budget)));
                 yield keys;
             }
-            case ZonedDateTime time -> time.toInstant();
-            case OffsetTime time -> time.withOffsetSameInstant(ZoneOffset.UTC);
+            
             default -> value;
         };
     }

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import dev.hedgerow.kernel.RegularExpression;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
@@ -189,13 +188,9 @@ final class RuleCompiler {
                     argument.at(), "a pattern has at most %,d characters".formatted(PATTERN_MAX));
         } else {
             try {
-                Pattern pattern = Pattern.compile(text);
+                var pattern = RegularExpression.of(text, _ -> {});
                 add(mark, new Constraint.Check(UNNUMBERED, property.number(), pattern));
-            } catch (PatternSyntaxException e) {
-                problems.report(argument.at(), "the pattern is invalid: " + e.getDescription(), "");
-            } catch (StackOverflowError e) {
-                problems.report(argument.at(), "the pattern is nested too deeply", "");
-            }
+            } catch (IllegalArgumentException e) { problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), ""); }
         }
     }
 

@@ -1,4 +1,5 @@
 package dev.hedgerow.schema.value;
+import java.util.function.LongConsumer;
 
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
@@ -12,7 +13,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import dev.hedgerow.kernel.RegularExpression;
 import org.jspecify.annotations.Nullable;
 
 /** A property of a type with the constraints on its values. */
@@ -26,11 +27,15 @@ public final class PropertyValidator {
     private final Property property;
     private final ValueParser reader;
     private final List<Range> ranges;
-    private final List<Rule> rules;
+    private final List<RegularExpression> rules;
     private final boolean isKey;
     private final boolean isUnique;
 
-    private record Rule(Pattern pattern, PatternCheck check) {}
+    /** Characters times instructions of one check of a pattern. */
+ private static final long STEPS_MAX = 5_000_000;
+
+
+ private static final int CHECKED_MAX = 4096;
 
     public PropertyValidator(EntityType type, Property property) {
         this.property = property;
@@ -44,7 +49,7 @@ public final class PropertyValidator {
                 type.constraints().stream()
                         .filter(c -> c instanceof Check k && k.property() == property.number())
                         .map(c -> ((Check) c).pattern())
-                        .map(pattern -> new Rule(pattern, new PatternCheck(pattern)))
+                        
                         .toList();
         this.isKey = type.key().contains(property);
         this.isUnique =
@@ -114,7 +119,7 @@ public final class PropertyValidator {
                                         .formatted(property.name(), value, range.bounds())));
             }
         }
-        for (Rule rule : rules) {
+        for (RegularExpression rule : rules) {
             String text = (String) value;
             String problem = problem(rule, text);
             if (!problem.isEmpty()) {
@@ -128,16 +133,12 @@ public final class PropertyValidator {
         }
     }
 
-    private static String problem(Rule rule, String text) {
-        return switch (rule.check().check(text)) {
-            case MATCHES -> "";
-            case DIFFERS -> "does not match \"" + rule.pattern() + "\"";
-            case TOO_LONG ->
-                    "is longer than the %d characters that a pattern is checked on"
-                            .formatted(PatternCheck.TEXT_MAX);
-            case TOO_SLOW -> "takes too long to check against \"" + rule.pattern() + "\"";
-        };
-    }
+    private static String problem(RegularExpression rule, String text) {
+ if (text.length() > CHECKED_MAX) { return "is longer than the %d characters that a pattern is checked on".formatted(CHECKED_MAX); }
+ var steps = new long[1];
+ LongConsumer work = more -> { steps[0] += more; if (steps[0] > STEPS_MAX) { throw new IllegalArgumentException("it takes too long"); } };
+ try { return rule.isFoundIn(text, work) ? "" : "does not match \"" + rule + "\""; }
+ catch (IllegalArgumentException e) { return "cannot be checked against \"%s\": %s".formatted(rule, e.getMessage()); } }
 
     private static BigDecimal number(Object value) {
         return switch (value) {
