@@ -19,10 +19,14 @@ public interface GraphWriter {
         return false;
     }
 
-    /** The value that a property has after it was set to this one. {@code MERGE} searches for it. */
- default Object asStored(Object value) { return value; }
+    /**
+     * The value that a property has after it was set to this one. {@code MERGE} searches for it.
+     */
+    default Object asStored(Object value) {
+        return value;
+    }
 
- /** Creates a node; properties without a value are absent from the map. */
+    /** Creates a node; properties without a value are absent from the map. */
     long createNode(Set<String> labels, Map<String, Object> properties);
 
     long createRelationship(String type, long source, long target, Map<String, Object> properties);

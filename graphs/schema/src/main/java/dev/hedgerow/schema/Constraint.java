@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.RegularExpression;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,8 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.hedgerow.kernel.RegularExpression;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A rule of a type, or an index. It refers to properties by number, so a rename does not affect it.
@@ -25,7 +24,8 @@ public sealed interface Constraint {
             case Index(_, Columns columns, Map<String, Object> options) ->
                     new Index(number, columns, options);
             case Range(_, int property, var min, var max) -> new Range(number, property, min, max);
-            case Check(_, int property, RegularExpression pattern) -> new Check(number, property, pattern);
+            case Check(_, int property, RegularExpression pattern) ->
+                    new Check(number, property, pattern);
         };
     }
 

@@ -1,6 +1,4 @@
 package dev.hedgerow.columns.write;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
@@ -10,12 +8,13 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +48,17 @@ final class EntityWriter implements GraphWriter {
     }
 
     /** A {@code DateTime} is stored as an instant, and read in UTC. */
- @Override public Object asStored(Object value) { return switch (value) {
- case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
- case List<?> list -> list.stream().map(each -> each == null ? null : asStored(each)).toList();
- default -> value; }; }
+    @Override
+    public Object asStored(Object value) {
+        return switch (value) {
+            case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
+            case List<?> list ->
+                    list.stream().map(each -> each == null ? null : asStored(each)).toList();
+            default -> value;
+        };
+    }
 
- @Override
+    @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         NodeType type = nodeType(labels);
         Map<Integer, Object> values = PropertyChanges.created(type, properties);
@@ -118,7 +122,10 @@ final class EntityWriter implements GraphWriter {
                 schema().edge(name)
                         .orElseThrow(() ->
                                 CypherError.UNKNOWN_NAME.of(
-                                        PropertyChanges.unknown("The schema has no relationship type " + name, name, relationshipTypes())));
+                                        PropertyChanges.unknown(
+                                                "The schema has no relationship type " + name,
+                                                name,
+                                                relationshipTypes())));
         requireEnd(type, type.from(), source, "begin");
         requireEnd(type, type.to(), target, "end");
         Map<Integer, Object> values = PropertyChanges.created(type, properties);

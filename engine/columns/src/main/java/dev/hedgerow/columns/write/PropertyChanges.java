@@ -70,16 +70,23 @@ final class PropertyChanges {
             if (type.property(name).isEmpty()) {
                 List<String> names = type.properties().stream().map(Property::name).toList();
                 throw CypherError.UNKNOWN_NAME.of(
-                        unknown("%s has no property '%s'".formatted(type.name(), name), name, names));
+                        unknown(
+                                "%s has no property '%s'".formatted(type.name(), name),
+                                name,
+                                names));
             }
         }
     }
 
     /** The message for a name that the schema lacks. */
- static String unknown(String problem, String name, List<String> known) { String fix = SpellingSuggester.fix(name, known);
- return problem + (fix.isEmpty() ? "" : " (" + fix + ")") + ". To add it, use 'hedgerow schema apply'."; }
+    static String unknown(String problem, String name, List<String> known) {
+        String fix = SpellingSuggester.fix(name, known);
+        return problem
+                + (fix.isEmpty() ? "" : " (" + fix + ")")
+                + ". To add it, use 'hedgerow schema apply'.";
+    }
 
- private static Object typed(String place, Property property, Object value) {
+    private static Object typed(String place, Property property, Object value) {
         boolean time = value instanceof Temporal || value instanceof DurationValue;
         if (time && property.type() == ValueType.Scalar.STRING) {
             throw refused(

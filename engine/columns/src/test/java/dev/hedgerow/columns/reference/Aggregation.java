@@ -42,7 +42,7 @@ final class Aggregation {
             case "max" -> values.stream().max(Comparisons::order).orElse(null);
             case "sum" -> sum(values);
             case "avg" -> average(values);
-            case "stdev" -> deviation(values);
+            case "stdev" -> values.isEmpty() ? null : (Object) deviation(values);
             case "percentiledisc" -> {
                 values.sort(Comparisons::order);
                 double fraction = fraction(call, rows);

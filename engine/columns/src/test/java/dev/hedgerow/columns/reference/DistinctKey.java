@@ -1,7 +1,6 @@
 package dev.hedgerow.columns.reference;
 
 import java.math.BigDecimal;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ final class DistinctKey {
                 map.forEach((key, each) -> keys.put(key, of(each)));
                 yield keys;
             }
-            case ZonedDateTime time -> time.toInstant();
+
             default -> value;
         };
     }

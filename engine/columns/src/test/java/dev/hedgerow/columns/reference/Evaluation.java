@@ -121,7 +121,7 @@ final class Evaluation {
                 yield values;
             }
             case Subquery(SubqueryKind kind, Query query, _) -> {
-                List<Row> rows = interpreter.rows(query, _ -> Row.of(row.values()));
+                List<Row> rows = interpreter.rows(query, _ -> Row.of(row.values()), true);
                 yield switch (kind) {
                     case EXISTS, PATTERN -> !rows.isEmpty();
                     case COUNT -> (long) rows.size();

@@ -77,20 +77,27 @@ final class Interpreter {
 
     /** The rows of a whole query. */
     List<Row> rows(Query query) {
-        return rows(query, _ -> Row.EMPTY);
+        return rows(query, _ -> Row.EMPTY, false);
     }
 
     /**
      * The rows of a query or subquery.
      *
      * @param start the row with which each part begins
+     * @param stays whether its variables stay in scope after a {@code WITH}
      */
-    List<Row> rows(Query query, Function<Query.Part, Row> start) {
+    List<Row> rows(Query query, Function<Query.Part, Row> start, boolean stays) {
         var all = new ArrayList<Row>();
         for (Query.Part part : query.parts()) {
             List<Row> rows = List.of(start.apply(part));
             for (Clause clause : part.clauses()) {
                 rows = apply(clause, rows);
+                if (stays && clause instanceof Clause.With) {
+                    rows =
+                            rows.stream()
+                                    .map(row -> start.apply(part).withAll(row.values()))
+                                    .toList();
+                }
             }
             all.addAll(rows);
         }
@@ -143,7 +150,8 @@ final class Interpreter {
     }
 
     private List<Row> call(Clause.CallSubquery call, Row row) {
-        List<Row> found = rows(call.query(), part -> imported(call, part, row));
+        List<Row> found =
+                rows(call.query(), part -> imported(call, part, row), call.scope() != null);
         if (found.isEmpty() && call.optional()) {
             var last = (Clause.Return) call.query().parts().getFirst().clauses().getLast();
             var nulls = new HashMap<String, @Nullable Object>();

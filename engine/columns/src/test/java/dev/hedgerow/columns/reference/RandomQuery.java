@@ -33,6 +33,10 @@ final class RandomQuery {
     private final RandomExpression expressions;
     private final Set<String> used = new HashSet<>();
     private List<Variable> visible = new ArrayList<>();
+
+    /** The variables of the enclosing {@code CALL (…)}, which no projection drops or renames. */
+    private List<Variable> imports = List.of();
+
     private int names;
     private final String text;
     private Map<String, GeneratedType> columns = Map.of();
@@ -154,7 +158,14 @@ final class RandomQuery {
         String pattern = patterns.match(introduced, expressions);
         visible = new ArrayList<>(visible);
         visible.addAll(introduced);
-        return keyword + pattern + (choices.below(3) == 0 ? "" : " WHERE " + condition());
+        List<Variable> all = visible;
+        if (pattern.contains("hortestPath")) {
+            // a predicate on the path changes the search; the comparison with Neo4j covers that
+            visible = all.stream().filter(each -> !pattern.contains(each.name() + " = ")).toList();
+        }
+        String where = choices.below(3) == 0 ? "" : " WHERE " + condition();
+        visible = all;
+        return keyword + pattern + where;
     }
 
     private String condition() {
@@ -188,6 +199,8 @@ final class RandomQuery {
         visible = new ArrayList<>(imported);
         String names = String.join(", ", imported.stream().map(Variable::name).toList());
         boolean old = choices.oneIn(3) && !imported.isEmpty();
+        List<Variable> outerImports = imports;
+        imports = old ? List.of() : imported;
         String begin = old ? "WITH " + names + " " : "";
         String inner =
                 choices.below(3) == 0
@@ -198,6 +211,7 @@ final class RandomQuery {
             visible = new ArrayList<>(old ? List.of() : imported);
             inner += " UNION " + clauses(1) + returned(wanted);
         }
+        imports = outerImports;
         visible = new ArrayList<>(outer);
         visible.add(
                 counts
@@ -267,6 +281,7 @@ final class RandomQuery {
             text.append(" WHERE ").append(expressions.truth(1));
         }
         visible = new ArrayList<>(results);
+        imports.stream().filter(each -> !results.contains(each)).forEach(visible::add);
         if (last) {
             columns = columns(results);
         }
@@ -277,6 +292,7 @@ final class RandomQuery {
     private List<Column> everything(boolean certain, List<Column> chosen) {
         boolean possible =
                 !visible.isEmpty()
+                        && imports.isEmpty()
                         && visible.stream()
                                 .allMatch(each ->
                                         (!certain || each.kind().isCertain())
@@ -295,7 +311,7 @@ final class RandomQuery {
 
     /** Sometimes two variables change their names. */
     private void swap(List<Column> chosen) {
-        if (chosen.size() > 1 && choices.oneIn(8)) {
+        if (chosen.size() > 1 && imports.isEmpty() && choices.oneIn(8)) {
             Column first = chosen.get(0);
             Column second = chosen.get(1);
             boolean variables =

@@ -71,7 +71,7 @@ public final class ReferenceEngine {
             String text, Map<String, @Nullable Object> parameters) {
         var clock = environment.clock();
         var budget = new Budget(clock, clock.deadline(Duration.ofMinutes(5)), Long.MAX_VALUE);
-        var context = new CallContext(budget, clock.instant(), environment.random());
+        var context = new CallContext(budget, clock, environment.random());
         Query query = CypherParser.parse(text, budget);
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =

@@ -86,7 +86,7 @@ final class ResultComparison {
                         environment.clock(),
                         environment.clock().deadline(LIMITS.timeout()),
                         LIMITS.maxBytes());
-        var context = new CallContext(budget, environment.clock().instant(), environment.random());
+        var context = new CallContext(budget, environment.clock(), environment.random());
         try {
             Query parsed = CypherParser.parse(query.text(), budget);
             var interpreter =

@@ -20,8 +20,11 @@ public sealed interface Clause {
     record With(Projection projection, @Nullable Expression where) implements Clause {}
 
     /** {@code RETURN}, or {@code FINISH} if the projection has no columns. */
- record Return(Projection projection) implements Clause {
- public boolean isFinish() { return !projection.all() && projection.items().isEmpty(); } }
+    record Return(Projection projection) implements Clause {
+        public boolean isFinish() {
+            return !projection.all() && projection.items().isEmpty();
+        }
+    }
 
     record Create(List<Pattern> patterns) implements Clause {
         public Create {
@@ -101,9 +104,13 @@ public sealed interface Clause {
     /** A change of {@code SET}. */
     sealed interface SetItem {
         /** Adjacent assignments to one entity. All values are computed before the first is set. */
- record Assignments(List<Assignment> assignments) implements SetItem { public Assignments { assignments = List.copyOf(assignments); } }
+        record Assignments(List<Assignment> assignments) implements SetItem {
+            public Assignments {
+                assignments = List.copyOf(assignments);
+            }
+        }
 
- record Assignment(PropertyAccess target, Expression value) {}
+        record Assignment(PropertyAccess target, Expression value) {}
 
         /**
          * @param replace whether properties that the map does not have are removed

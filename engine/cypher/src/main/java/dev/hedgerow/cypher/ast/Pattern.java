@@ -16,32 +16,51 @@ public record Pattern(
         @Nullable String path,
         List<NodePattern> nodes,
         List<RelationshipPattern> relationships,
-        Selector selector, Mode mode, @Nullable Expression where, Position position) {
- public Pattern { nodes = List.copyOf(nodes); relationships = List.copyOf(relationships); }
+        Selector selector,
+        Mode mode,
+        @Nullable Expression where,
+        Position position) {
+    public Pattern {
+        nodes = List.copyOf(nodes);
+        relationships = List.copyOf(relationships);
+    }
 
- /** What a path may repeat (path modes: ISO/IEC 39075, GQL, section 16.6). */
- public enum Mode {
- /** Anything, as in {@code MATCH REPEATABLE ELEMENTS}. */
- WALK,
- /** Nodes; no relationship occurs twice in the whole {@code MATCH}. */
- TRAIL,
- /** Nothing. */
- ACYCLIC }
+    /** What a path may repeat (path modes: ISO/IEC 39075, GQL, section 16.6). */
+    public enum Mode {
+        /** Anything, as in {@code MATCH REPEATABLE ELEMENTS}. */
+        WALK,
+        /** Nodes; no relationship occurs twice in the whole {@code MATCH}. */
+        TRAIL,
+        /** Nothing. */
+        ACYCLIC
+    }
 
- public Pattern withPath(@Nullable String name) { return new Pattern(name, nodes, relationships, selector, mode, where, position); }
+    public Pattern withPath(@Nullable String name) {
+        return new Pattern(name, nodes, relationships, selector, mode, where, position);
+    }
 
- public Pattern withSelector(Selector other) { return new Pattern(path, nodes, relationships, other, mode, where, position); }
+    public Pattern withSelector(Selector other) {
+        return new Pattern(path, nodes, relationships, other, mode, where, position);
+    }
 
- /** The pattern with one more predicate. */
- public Pattern and(Expression predicate) {
- Expression both = where == null ? predicate : new Expression.BinaryOperation(BinaryOperator.AND, where, predicate, position);
- return new Pattern(path, nodes, relationships, selector, mode, both, position); }
+    /** The pattern with one more predicate. */
+    public Pattern and(Expression predicate) {
+        Expression both =
+                where == null
+                        ? predicate
+                        : new Expression.BinaryOperation(
+                                BinaryOperator.AND, where, predicate, position);
+        return new Pattern(path, nodes, relationships, selector, mode, both, position);
+    }
 
- public boolean isSelected() { return selector.kind() != Selector.Kind.ALL; }
+    public boolean isSelected() {
+        return selector.kind() != Selector.Kind.ALL;
+    }
 
- /** Whether it has exactly one relationship pattern, which repeats no group. */
- public boolean isSimple() { return relationships.size() == 1 && relationships.getFirst().group() == null; }
-
+    /** Whether it has exactly one relationship pattern, which repeats no group. */
+    public boolean isSimple() {
+        return relationships.size() == 1 && relationships.getFirst().group() == null;
+    }
 
     /**
      * A node.
@@ -68,27 +87,40 @@ public record Pattern(
             @Nullable Expression properties,
             @Nullable Expression where,
             Direction direction,
-            @Nullable Length length, Position position) {
- /** What a quantified path pattern repeats; null for other patterns. */
- public @Nullable Pattern group() { return length == null ? null : length.group(); }
+            @Nullable Length length,
+            Position position) {
+        /** What a quantified path pattern repeats; null for other patterns. */
+        public @Nullable Pattern group() {
+            return length == null ? null : length.group();
+        }
 
- /** Its own variable, and those of its group. */
- public Stream<String> variables() { Pattern group = group(); return group == null ? Stream.of(variable) : Stream.concat(Stream.of(variable), group.variables()); }
- }
+        /** Its own variable, and those of its group. */
+        public Stream<String> variables() {
+            Pattern group = group();
+            return group == null
+                    ? Stream.of(variable)
+                    : Stream.concat(Stream.of(variable), group.variables());
+        }
+    }
 
     /**
- * How often a relationship or group is repeated; both bounds are included.
- *
- * @param group of a quantified path pattern like {@code ((a)-->(b))+}; the variable of the relationship pattern then has the relationships of all repetitions
- */
- public record Length(int min, int max, @Nullable Pattern group) {
- public Length(int min, int max) { this(min, max, null); } }
+     * How often a relationship or group is repeated; both bounds are included.
+     *
+     * @param group of a quantified path pattern like {@code ((a)-->(b))+}; the variable of the
+     *     relationship pattern then has the relationships of all repetitions
+     */
+    public record Length(int min, int max, @Nullable Pattern group) {
+        public Length(int min, int max) {
+            this(min, max, null);
+        }
+    }
 
     /**
      * Which of the matching paths between two nodes are returned.
      *
      * @param count paths or groups of paths with equal length, from 1
-     * @param isFunction whether it is {@code shortestPath(…)} or {@code allShortestPaths(…)}, which choose among the paths that satisfy the {@code WHERE} of their clause
+     * @param isFunction whether it is {@code shortestPath(…)} or {@code allShortestPaths(…)}, which
+     *     choose among the paths that satisfy the {@code WHERE} of their clause
      */
     public record Selector(Kind kind, int count, boolean isFunction) {
         public static final Selector ALL = new Selector(Kind.ALL, 1, false);

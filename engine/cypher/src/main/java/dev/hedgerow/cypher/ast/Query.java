@@ -18,7 +18,9 @@ public record Query(List<Part> parts, boolean distinct) {
             clauses = List.copyOf(clauses);
         }
 
- /** Whether it ends with {@code RETURN}. */
- public boolean returnsRows() { return clauses.getLast() instanceof Clause.Return last && !last.isFinish(); }
+        /** Whether it ends with {@code RETURN}. */
+        public boolean returnsRows() {
+            return clauses.getLast() instanceof Clause.Return last && !last.isFinish();
+        }
     }
 }

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.execution;
+
 import org.jspecify.annotations.Nullable;
 
 /** The outer row with which a subquery starts. */
@@ -40,9 +41,22 @@ public final class ArgumentRow {
         };
     }
 
-/** Copies some slots of the row into all rows of an operator. */
- Operator addedTo(Operator input, SlotSet slots) { return new Operator() {
- @Override public void open() { input.open(); }
+    /** Copies some slots of the row into all rows of an operator. */
+    Operator addedTo(Operator input, SlotSet slots) {
+        return new Operator() {
+            @Override
+            public void open() {
+                input.open();
+            }
 
- @Override public @Nullable Batch next() { Batch rows = input.next(); if (rows != null) { slots.repeat(batch, row, rows, 0, rows.size()); } return rows; } }; }
+            @Override
+            public @Nullable Batch next() {
+                Batch rows = input.next();
+                if (rows != null) {
+                    slots.repeat(batch, row, rows, 0, rows.size());
+                }
+                return rows;
+            }
+        };
+    }
 }

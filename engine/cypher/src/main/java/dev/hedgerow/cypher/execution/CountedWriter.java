@@ -42,9 +42,12 @@ final class CountedWriter implements GraphWriter {
         return writer.storesMaps();
     }
 
-    @Override public Object asStored(Object value) { return writer.asStored(value); }
+    @Override
+    public Object asStored(Object value) {
+        return writer.asStored(value);
+    }
 
-@Override
+    @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         long node = writer.createNode(labels, properties);
         count(nodes, node, properties);

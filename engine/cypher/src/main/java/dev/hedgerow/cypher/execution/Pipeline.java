@@ -55,8 +55,10 @@ public final class Pipeline {
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
             operator = step.operator(operator, carried.get(i), execution);
- if (step.dropsArguments() && !reads.isEmpty()) { operator = argument.addedTo(operator, carried.get(i).within(reads)); }
- operator = execution.measured(step, operator);
+            if (step.dropsArguments() && !reads.isEmpty()) {
+                operator = argument.addedTo(operator, carried.get(i).within(reads));
+            }
+            operator = execution.measured(step, operator);
         }
         return operator;
     }

@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.execution;
-import java.util.BitSet;
 
 import dev.hedgerow.cypher.GraphData;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,9 +31,11 @@ public final class SlotSet {
     }
 
     /** The slots that also have one of these numbers. */
- SlotSet within(BitSet numbers) { return new SlotSet(slots.stream().filter(each -> numbers.get(each.index())).toList()); }
+    SlotSet within(BitSet numbers) {
+        return new SlotSet(slots.stream().filter(each -> numbers.get(each.index())).toList());
+    }
 
- /** Copies one row. */
+    /** Copies one row. */
     public void copy(Batch from, int row, Batch to, int at) {
         for (int slot : entities) {
             to.entities(slot)[at] = from.entities(slot)[row];

@@ -19,9 +19,11 @@ public interface Step {
     }
 
     /** Whether its rows are new ones, without the slots of the subquery's argument row. */
- default boolean dropsArguments() { return false; }
+    default boolean dropsArguments() {
+        return false;
+    }
 
- /**
+    /**
      * Creates the operator.
      *
      * @param carried the slots of the input that later steps need

@@ -167,7 +167,12 @@ public final class Accumulators {
         @Override
         public void add(Object value) {
             addIntegers();
-            if (value instanceof DurationValue duration) { if (!(sum instanceof DurationValue) && !sum.equals(0L)) { throw CypherError.INVALID_ARGUMENT_TYPE.of(CypherError.Type.TYPE, "sum and avg cannot mix numbers and durations."); } sum = sum instanceof DurationValue before ? before.plus(duration) : duration;
+            if (value instanceof DurationValue duration) {
+                if (!(sum instanceof DurationValue) && !sum.equals(0L)) {
+                    throw CypherError.INVALID_ARGUMENT_TYPE.of(
+                            CypherError.Type.TYPE, "sum and avg cannot mix numbers and durations.");
+                }
+                sum = sum instanceof DurationValue before ? before.plus(duration) : duration;
                 return;
             }
             Number next = number("sum or avg", value);
@@ -285,7 +290,12 @@ public final class Accumulators {
             squares += difference * (next - mean);
         }
 
-        @Override public @Nullable Object result() { if (count == 0) { return null; } return count <= missing ? 0.0 : Math.sqrt(squares / (count - missing));
+        @Override
+        public @Nullable Object result() {
+            if (count == 0) {
+                return null;
+            }
+            return count <= missing ? 0.0 : Math.sqrt(squares / (count - missing));
         }
     }
 
@@ -322,7 +332,10 @@ public final class Accumulators {
                 return values.get(Math.clamp(place, 0, last));
             }
             double place = fraction * last;
-            int below = (int) place; if (below == place) { return values.get(below); }
+            int below = (int) place;
+            if (below == place) {
+                return values.get(below);
+            }
             double first = values.get(below).doubleValue();
             double second = values.get(Math.min(last, below + 1)).doubleValue();
             return first + (second - first) * (place - below);

@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.function;
-import java.util.Arrays;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.value.ValueFormat;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +41,20 @@ final class Arguments {
     }
 
     /** The constant that a string names. */
- static <T extends Enum<T>> T keyword(Class<T> type, String function, @Nullable Object value) {
- try { return Enum.valueOf(type, text(function, value)); } catch (IllegalArgumentException _) {
- throw CypherError.INVALID_ARGUMENT_VALUE.of("%s accepts %s, not %s.".formatted(function, Arrays.toString(type.getEnumConstants()), ValueFormat.described(value))); } }
+    static <T extends Enum<T>> T keyword(Class<T> type, String function, @Nullable Object value) {
+        try {
+            return Enum.valueOf(type, text(function, value));
+        } catch (IllegalArgumentException _) {
+            throw CypherError.INVALID_ARGUMENT_VALUE.of(
+                    "%s accepts %s, not %s."
+                            .formatted(
+                                    function,
+                                    Arrays.toString(type.getEnumConstants()),
+                                    ValueFormat.described(value)));
+        }
+    }
 
- /** The argument, when it has the type. */
+    /** The argument, when it has the type. */
     static <T> T require(Class<T> type, String function, @Nullable Object value) {
         if (!type.isInstance(value)) {
             throw refusal(function, value);

@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher.function;
-import dev.hedgerow.kernel.Clock;
-import java.time.temporal.ChronoUnit;
 
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,10 +11,19 @@ import java.util.random.RandomGenerator;
  *
  * @param now the time of the statement; it is the same for all rows
  */
-public record CallContext(Budget budget, Clock clock, Instant now, RandomGenerator random, RegularExpressions patterns) {
- /** The context of a statement that begins now. */
- public CallContext(Budget budget, Clock clock, RandomGenerator random) { this(budget, clock, read(clock), random, new RegularExpressions(budget)); }
+public record CallContext(
+        Budget budget,
+        Clock clock,
+        Instant now,
+        RandomGenerator random,
+        RegularExpressions patterns) {
+    /** The context of a statement that begins now. */
+    public CallContext(Budget budget, Clock clock, RandomGenerator random) {
+        this(budget, clock, read(clock), random, new RegularExpressions(budget));
+    }
 
- /** The time in microseconds, which is the precision of stored values. */
- static Instant read(Clock clock) { return clock.instant().truncatedTo(ChronoUnit.MICROS); }
+    /** The time in microseconds, which is the precision of stored values. */
+    static Instant read(Clock clock) {
+        return clock.instant().truncatedTo(ChronoUnit.MICROS);
+    }
 }

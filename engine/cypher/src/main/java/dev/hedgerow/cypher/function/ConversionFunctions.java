@@ -1,22 +1,22 @@
 package dev.hedgerow.cypher.function;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.cypher.CypherError;
-import java.math.BigInteger;
-import java.util.stream.IntStream;
 
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.HedgerowException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions that convert values into another type. A text that cannot be converted gives null. */
@@ -53,7 +53,13 @@ final class ConversionFunctions {
                 name + "List(list: LIST): LIST",
                 "Applies `" + name + "OrNull` to each element.",
                 (context, a) -> {
-                    List<?> list = a[0] instanceof VectorValue vector ? IntStream.range(0, vector.dimensions()).mapToDouble(vector::get).boxed().toList() : list(name + "List", a[0]);
+                    List<?> list =
+                            a[0] instanceof VectorValue vector
+                                    ? IntStream.range(0, vector.dimensions())
+                                            .mapToDouble(vector::get)
+                                            .boxed()
+                                            .toList()
+                                    : list(name + "List", a[0]);
                     var converted = new ListValue();
                     for (Object each : list) {
                         converted.append(orNull(conversion, each), context.budget());
@@ -82,26 +88,49 @@ final class ConversionFunctions {
             case Double number -> number.longValue();
             case BigDecimal number -> whole(number);
             case Boolean truth -> truth ? 1L : 0L;
-            case String text -> { BigDecimal number = parsed(text); Object whole = number == null ? null : whole(number);
- if (number != null && whole == null) { throw CypherError.NUMBER_OUT_OF_RANGE.of("%s is not in the range of integers (64 bits).".formatted(ValueFormat.described(text))); }
- yield whole; }
+            case String text -> {
+                BigDecimal number = parsed(text);
+                Object whole = number == null ? null : whole(number);
+                if (number != null && whole == null) {
+                    throw CypherError.NUMBER_OUT_OF_RANGE.of(
+                            "%s is not in the range of integers (64 bits)."
+                                    .formatted(ValueFormat.described(text)));
+                }
+                yield whole;
+            }
             default -> throw refusalValue("toInteger", value);
         };
     }
 
-    
+    /**
+     * A number as a literal writes it, with underscores or in base 8 or 16; null for other strings.
+     */
+    private static @Nullable BigDecimal parsed(String text) {
+        if (text.length() > NUMBER_MAX) {
+            return null;
+        }
+        if (text.indexOf('_') < 0 && text.indexOf('x') < 0 && text.indexOf('o') < 0) {
+            return decimal(text.strip());
+        }
+        String digits = text.strip().replaceAll("(?<=\\p{XDigit})_(?=\\p{XDigit})", "");
+        int radix =
+                digits.matches("[-+]?0x\\p{XDigit}+")
+                        ? 16
+                        : digits.matches("[-+]?0o[0-7]+") ? 8 : 10;
+        return radix == 10
+                ? decimal(digits)
+                : new BigDecimal(new BigInteger(digits.replaceFirst("0[xo]", ""), radix));
+    }
 
-    /** A number as a literal writes it, with underscores or in base 8 or 16; null for other strings. */
- private static @Nullable BigDecimal parsed(String text) {
- if (text.length() > NUMBER_MAX) { return null; }
- if (text.indexOf('_') < 0 && text.indexOf('x') < 0 && text.indexOf('o') < 0) { return decimal(text.strip()); }
- String digits = text.strip().replaceAll("(?<=\\p{XDigit})_(?=\\p{XDigit})", "");
- int radix = digits.matches("[-+]?0x\\p{XDigit}+") ? 16 : digits.matches("[-+]?0o[0-7]+") ? 8 : 10;
- return radix == 10 ? decimal(digits) : new BigDecimal(new BigInteger(digits.replaceFirst("0[xo]", ""), radix)); }
+    private static @Nullable BigDecimal decimal(String digits) {
+        try {
+            return new BigDecimal(digits);
+        } catch (NumberFormatException _) {
+            return null;
+        }
+    }
 
- private static @Nullable BigDecimal decimal(String digits) { try { return new BigDecimal(digits); } catch (NumberFormatException _) { return null; } }
-
- private static @Nullable Object whole(BigDecimal number) {
+    private static @Nullable Object whole(BigDecimal number) {
         long digits = number.precision() - (long) number.scale();
         if (digits > 19) {
             return null;
@@ -118,7 +147,11 @@ final class ConversionFunctions {
             case Number number -> number.doubleValue();
             case String text -> {
                 try {
-                    yield Double.parseDouble(text.strip()); } catch (NumberFormatException _) { BigDecimal number = parsed(text); yield number == null ? null : (Object) number.doubleValue(); }
+                    yield Double.parseDouble(text.strip());
+                } catch (NumberFormatException _) {
+                    BigDecimal number = parsed(text);
+                    yield number == null ? null : (Object) number.doubleValue();
+                }
             }
             default -> throw refusalValue("toFloat", value);
         };

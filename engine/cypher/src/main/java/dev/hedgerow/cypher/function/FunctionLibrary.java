@@ -1,15 +1,14 @@
 package dev.hedgerow.cypher.function;
-import java.text.Normalizer;
-import java.util.Objects;
+
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
-
-import dev.hedgerow.cypher.ValueTypes;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,18 +16,31 @@ import org.jspecify.annotations.Nullable;
 /** The registry of scalar and aggregate functions. */
 public final class FunctionLibrary {
     /** {@code value IS :: type}. Like the next two, it is no name that a query writes. */
- public static final String IS_TYPED = "is typed";
+    public static final String IS_TYPED = "is typed";
 
- /** {@code value IS form NORMALIZED}. */
- public static final String IS_NORMALIZED = "is normalized";
+    /** {@code value IS form NORMALIZED}. */
+    public static final String IS_NORMALIZED = "is normalized";
 
- /** A value of {@code MERGE}, as the graph would store it. */
- public static final String AS_STORED = "as stored";
+    /** A value of {@code MERGE}, as the graph would store it. */
+    public static final String AS_STORED = "as stored";
 
- /** Other names of functions, most of them from GQL. */
- public static final Map<String, String> ALIASES = Map.ofEntries(Map.entry("ceiling", "ceil"), Map.entry("collect_list", "collect"), Map.entry("duration_between", "duration.between"), Map.entry("local_datetime", "localdatetime"), Map.entry("local_time", "localtime"), Map.entry("path_length", "length"), Map.entry("percentile_cont", "percentilecont"), Map.entry("percentile_disc", "percentiledisc"), Map.entry("stdev_pop", "stdevp"), Map.entry("stdev_samp", "stdev"), Map.entry("zoned_datetime", "datetime"), Map.entry("zoned_time", "time"));
+    /** Other names of functions, most of them from GQL. */
+    public static final Map<String, String> ALIASES =
+            Map.ofEntries(
+                    Map.entry("ceiling", "ceil"),
+                    Map.entry("collect_list", "collect"),
+                    Map.entry("duration_between", "duration.between"),
+                    Map.entry("local_datetime", "localdatetime"),
+                    Map.entry("local_time", "localtime"),
+                    Map.entry("path_length", "length"),
+                    Map.entry("percentile_cont", "percentilecont"),
+                    Map.entry("percentile_disc", "percentiledisc"),
+                    Map.entry("stdev_pop", "stdevp"),
+                    Map.entry("stdev_samp", "stdev"),
+                    Map.entry("zoned_datetime", "datetime"),
+                    Map.entry("zoned_time", "time"));
 
- private static final Map<String, ScalarFunction> SCALARS = new HashMap<>();
+    private static final Map<String, ScalarFunction> SCALARS = new HashMap<>();
     private static final Map<String, Signature> SIGNATURES = new HashMap<>();
     private static final Map<String, List<Signature>> CATEGORIES = new LinkedHashMap<>();
 
@@ -48,12 +60,38 @@ public final class FunctionLibrary {
                 (_, arguments) -> firstPresent(arguments));
         lenient.add(
                 "valueType(value: ANY): STRING",
-                "The value's type as `IS ::` writes it, such as `LIST<INTEGER NOT NULL> NOT NULL`.", (context, a) -> CypherType.of(a[0], context.budget()).toString());
- lenient.add("nullIf(value: ANY, other: ANY): ANY", "Null if both are equal, otherwise the first.", (_, a) -> Objects.equals(Comparisons.equal(a[0], a[1]), true) ? null : a[0]);
- ListFunctions.registerLenient(lenient);
- Registry operators = (text, description, body) -> { var signature = new Signature(text, description); SIGNATURES.put(signature.name(), signature); SCALARS.put(signature.name(), new ScalarFunction(false, body)); };
- operators.add(IS_TYPED + "(value: ANY, type: TYPE)", "", (context, a) -> Arguments.require(CypherType.class, "IS ::", a[1]).accepts(a[0], context.budget()));
- operators.add(IS_NORMALIZED + "(value: ANY, form: STRING)", "", (_, a) -> a[0] instanceof String text ? (Object) Normalizer.isNormalized(text, Arguments.keyword(Normalizer.Form.class, "IS NORMALIZED", a[1])) : null);
+                "The value's type as `IS ::` writes it, such as `LIST<INTEGER NOT NULL> NOT NULL`.",
+                (context, a) -> CypherType.of(a[0], context.budget()).toString());
+        lenient.add(
+                "nullIf(value: ANY, other: ANY): ANY",
+                "Null if both are equal, otherwise the first.",
+                (_, a) -> Objects.equals(Comparisons.equal(a[0], a[1]), true) ? null : a[0]);
+        ListFunctions.registerLenient(lenient);
+        Registry operators =
+                (text, description, body) -> {
+                    var signature = new Signature(text, description);
+                    SIGNATURES.put(signature.name(), signature);
+                    SCALARS.put(signature.name(), new ScalarFunction(false, body));
+                };
+        operators.add(
+                IS_TYPED + "(value: ANY, type: TYPE)",
+                "",
+                (context, a) ->
+                        Arguments.require(CypherType.class, "IS ::", a[1])
+                                .accepts(a[0], context.budget()));
+        operators.add(
+                IS_NORMALIZED + "(value: ANY, form: STRING)",
+                "",
+                (_, a) ->
+                        a[0] instanceof String text
+                                ? (Object)
+                                        Normalizer.isNormalized(
+                                                text,
+                                                Arguments.keyword(
+                                                        Normalizer.Form.class,
+                                                        "IS NORMALIZED",
+                                                        a[1]))
+                                : null);
     }
 
     private FunctionLibrary() {}
@@ -93,9 +131,11 @@ public final class FunctionLibrary {
     }
 
     /** The name under which a function is registered, for a name in lower case. */
- public static String canonical(String name) { return ALIASES.getOrDefault(name, name); }
+    public static String canonical(String name) {
+        return ALIASES.getOrDefault(name, name);
+    }
 
-/** The scalar function with a name in lower case. */
+    /** The scalar function with a name in lower case. */
     public static Optional<ScalarFunction> find(String name) {
         return Optional.ofNullable(SCALARS.get(name));
     }

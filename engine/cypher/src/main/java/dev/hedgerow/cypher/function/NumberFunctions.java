@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.function;
 
-import static dev.hedgerow.cypher.function.Arguments.integer;
 import static dev.hedgerow.cypher.function.Arguments.number;
 import static dev.hedgerow.cypher.function.Arguments.real;
 
@@ -45,9 +44,11 @@ final class NumberFunctions {
                 "atan2(y: NUMBER, x: NUMBER): FLOAT",
                 "The angle of the point (x, y), in radians.",
                 (_, a) -> Math.atan2(real("atan2", a[0]), real("atan2", a[1])));
-        registerSimple(registry); }
+        registerSimple(registry);
+    }
 
- private static void registerSimple(FunctionLibrary.Registry registry) { simple(registry, "ceil", "Rounds up.", Math::ceil);
+    private static void registerSimple(FunctionLibrary.Registry registry) {
+        simple(registry, "ceil", "Rounds up.", Math::ceil);
         simple(registry, "floor", "Rounds down.", Math::floor);
         simple(registry, "sqrt", "The square root.", Math::sqrt);
         simple(registry, "exp", "e to the power of x.", Math::exp);
@@ -69,7 +70,7 @@ final class NumberFunctions {
         simple(registry, "cosh", "The hyperbolic cosine.", Math::cosh);
         simple(registry, "tanh", "The hyperbolic tangent.", Math::tanh);
         simple(registry, "coth", "The hyperbolic cotangent.", x -> 1 / Math.tanh(x));
-simple(registry, "degrees", "Converts radians to degrees.", Math::toDegrees);
+        simple(registry, "degrees", "Converts radians to degrees.", Math::toDegrees);
         simple(registry, "radians", "Converts degrees to radians.", Math::toRadians);
         simple(
                 registry,

@@ -1,6 +1,4 @@
 package dev.hedgerow.cypher.function;
-import dev.hedgerow.cypher.value.ValueFormat;
-import dev.hedgerow.cypher.temporal.TemporalPatterns;
 
 import static dev.hedgerow.cypher.function.Arguments.integer;
 import static dev.hedgerow.cypher.function.Arguments.refusal;
@@ -10,11 +8,12 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.temporal.TemporalFields;
 import dev.hedgerow.cypher.temporal.TemporalParser;
+import dev.hedgerow.cypher.temporal.TemporalPatterns;
 import dev.hedgerow.cypher.temporal.TemporalType;
 import dev.hedgerow.cypher.temporal.Truncation;
+import dev.hedgerow.cypher.value.ValueFormat;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +47,17 @@ final class TemporalFunctions {
                         Instant.ofEpochMilli(integer("datetime.fromepochmillis", a[0]))
                                 .atZone(ZoneOffset.UTC));
         registry.add(
-                "duration(value: STRING | MAP, pattern?: STRING): DURATION", "A duration from ISO 8601, from components, or from a string in a pattern.", (_, a) -> a.length > 1 ? TemporalPatterns.parseDuration(text("duration", a[0]), text("duration", a[1])) : duration(a[0]));
- registry.add("format(value: TEMPORAL | DURATION, pattern?: STRING): STRING", "The value in ISO 8601, or in a pattern of Java's `DateTimeFormatter`, such as `dd.MM.yyyy`.", (_, a) -> format(a));
+                "duration(value: STRING | MAP, pattern?: STRING): DURATION",
+                "A duration from ISO 8601, from components, or from a string in a pattern.",
+                (_, a) ->
+                        a.length > 1
+                                ? TemporalPatterns.parseDuration(
+                                        text("duration", a[0]), text("duration", a[1]))
+                                : duration(a[0]));
+        registry.add(
+                "format(value: TEMPORAL | DURATION, pattern?: STRING): STRING",
+                "The value in ISO 8601, or in a pattern of Java's `DateTimeFormatter`, such as `dd.MM.yyyy`.",
+                (_, a) -> format(a));
         between(registry, "duration.between", "months, days and seconds", Durations.Unit.ALL);
         between(registry, "duration.inMonths", "whole months", Durations.Unit.MONTHS);
         between(registry, "duration.inDays", "whole days", Durations.Unit.DAYS);
@@ -59,12 +67,21 @@ final class TemporalFunctions {
     private static void constructors(
             FunctionLibrary.Registry registry, String name, String result, TemporalType type) {
         registry.add(
-                name + "(value?: STRING | MAP | TEMPORAL, pattern?: STRING): " + result, "From ISO 8601, a string in a pattern, components or another temporal value; by default the current time.",
+                name + "(value?: STRING | MAP | TEMPORAL, pattern?: STRING): " + result,
+                "From ISO 8601, a string in a pattern, components or another temporal value; by default the current time.",
                 (context, a) -> create(name, type, context, a));
         for (String clock : new String[] {"transaction", "statement", "realtime"}) {
             registry.add(
                     name + "." + clock + "(timezone?: STRING): " + result,
-                    (clock.equals("realtime") ? "The time of the call" : "The time of the query") + "; by default in UTC.", (context, a) -> now(type, clock.equals("realtime") ? CallContext.read(context.clock()) : context.now(), a));
+                    (clock.equals("realtime") ? "The time of the call" : "The time of the query")
+                            + "; by default in UTC.",
+                    (context, a) ->
+                            now(
+                                    type,
+                                    clock.equals("realtime")
+                                            ? CallContext.read(context.clock())
+                                            : context.now(),
+                                    a));
         }
         registry.add(
                 name + ".truncate(unit: STRING, value?: TEMPORAL, fields?: MAP): " + result,
@@ -75,11 +92,16 @@ final class TemporalFunctions {
     private static Object create(
             String name, TemporalType type, CallContext context, @Nullable Object[] arguments) {
         if (arguments.length == 0) {
-            return now(type, context.now(), arguments); } if (arguments.length == 2) { return TemporalPatterns.parse(type, text(name, arguments[0]), text(name, arguments[1])); }
+            return now(type, context.now(), arguments);
+        }
+        if (arguments.length == 2) {
+            return TemporalPatterns.parse(type, text(name, arguments[0]), text(name, arguments[1]));
+        }
         return switch (arguments[0]) {
             case String text -> TemporalParser.parse(type, text);
             case Map<?, ?> fields -> TemporalFields.build(type, fields, context.now());
-            case Temporal point -> TemporalFields.build(type, Map.of(part(type), point), context.now());
+            case Temporal point ->
+                    TemporalFields.build(type, Map.of(part(type), point), context.now());
             case null, default -> throw refusal(name, arguments[0]);
         };
     }
@@ -94,12 +116,25 @@ final class TemporalFunctions {
     }
 
     private static Object now(TemporalType type, Instant now, @Nullable Object[] arguments) {
- return TemporalFields.build(type, Map.of("timezone", arguments.length == 0 ? "Z" : text("timezone", arguments[0])), now); }
+        return TemporalFields.build(
+                type,
+                Map.of("timezone", arguments.length == 0 ? "Z" : text("timezone", arguments[0])),
+                now);
+    }
 
- private static Object format(@Nullable Object[] arguments) { return switch (arguments[0]) {
- case Temporal value -> arguments.length == 1 ? ValueFormat.of(value) : TemporalPatterns.format(value, text("format", arguments[1]));
- case DurationValue value -> arguments.length == 1 ? ValueFormat.of(value) : TemporalPatterns.format(value, text("format", arguments[1]));
- case null, default -> throw refusal("format", arguments[0]); }; }
+    private static Object format(@Nullable Object[] arguments) {
+        return switch (arguments[0]) {
+            case Temporal value ->
+                    arguments.length == 1
+                            ? ValueFormat.of(value)
+                            : TemporalPatterns.format(value, text("format", arguments[1]));
+            case DurationValue value ->
+                    arguments.length == 1
+                            ? ValueFormat.of(value)
+                            : TemporalPatterns.format(value, text("format", arguments[1]));
+            case null, default -> throw refusal("format", arguments[0]);
+        };
+    }
 
     private static Object truncate(
             TemporalType type, CallContext context, @Nullable Object[] arguments) {
@@ -108,7 +143,9 @@ final class TemporalFunctions {
                         ? arguments[1]
                         : context.now().atZone(ZoneOffset.UTC);
         Map<?, ?> fields =
-                arguments.length > 2 ? Arguments.require(Map.class, "truncate", arguments[2]) : Map.of();
+                arguments.length > 2
+                        ? Arguments.require(Map.class, "truncate", arguments[2])
+                        : Map.of();
         return Truncation.truncate(type, text("truncate", arguments[0]), value, fields);
     }
 

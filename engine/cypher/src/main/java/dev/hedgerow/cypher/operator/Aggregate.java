@@ -81,9 +81,12 @@ public record Aggregate(List<Slot> keys, @Nullable CompiledExpression key, List<
         return key == null ? results : SlotBits.union(results, SlotBits.of(keys));
     }
 
-    @Override public boolean dropsArguments() { return true; }
+    @Override
+    public boolean dropsArguments() {
+        return true;
+    }
 
-@Override
+    @Override
     public String description() {
         String names = calls.stream().map(Call::name).collect(Collectors.joining(", "));
         return "Aggregate " + names + (key == null ? "" : " by " + key.text());

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.parser;
-import dev.hedgerow.cypher.function.FunctionLibrary;
 
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -12,7 +11,6 @@ import dev.hedgerow.cypher.ast.Expression.ListComprehension;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapProjection;
-import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Expression.PatternComprehension;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Quantifier;
@@ -21,9 +19,9 @@ import dev.hedgerow.cypher.ast.Expression.Reduce;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
 import dev.hedgerow.cypher.ast.Pattern;
-import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,8 +76,7 @@ final class AtomBuilder {
         Position position = SourcePositions.of(context);
         return switch (child) {
             case LiteralContext literal -> literal(literal);
-            case ParameterContext parameter ->
-                    ExpressionBuilder.parameter(parameter);
+            case ParameterContext parameter -> ExpressionBuilder.parameter(parameter);
             case VariableContext variable -> ExpressionBuilder.variable(variable);
             case ParenthesizedExpressionContext inner -> expressions.expression(inner.expression());
             case ListLiteralContext list ->
@@ -124,7 +121,8 @@ final class AtomBuilder {
                                     List.of(
                                             patterns.chain(
                                                     null,
-                                                    pattern.pathPatternNonEmpty(), Pattern.Mode.TRAIL)),
+                                                    pattern.pathPatternNonEmpty(),
+                                                    Pattern.Mode.TRAIL)),
                                     null,
                                     position),
                             position);
@@ -134,7 +132,8 @@ final class AtomBuilder {
                                     list.variable() == null
                                             ? null
                                             : ExpressionBuilder.name(list.variable()),
-                                    list.pathPatternNonEmpty(), Pattern.Mode.TRAIL),
+                                    list.pathPatternNonEmpty(),
+                                    Pattern.Mode.TRAIL),
                             expressions.optional(list.whereExp),
                             expressions.expression(list.barExp));
             case ExistsExpressionContext exists ->
@@ -143,7 +142,9 @@ final class AtomBuilder {
                             exists.patternList() == null
                                     ? clauses.query(exists.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(exists.patternList(), exists.matchMode()), clauses.where(exists.whereClause()),
+                                            patterns.patterns(
+                                                    exists.patternList(), exists.matchMode()),
+                                            clauses.where(exists.whereClause()),
                                             position),
                             position);
             case CountExpressionContext count ->
@@ -152,13 +153,17 @@ final class AtomBuilder {
                             count.patternList() == null
                                     ? clauses.query(count.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(count.patternList(), count.matchMode()), clauses.where(count.whereClause()),
+                                            patterns.patterns(
+                                                    count.patternList(), count.matchMode()),
+                                            clauses.where(count.whereClause()),
                                             position),
                             position);
             case CollectExpressionContext collect ->
                     new Subquery(
                             SubqueryKind.COLLECT,
-                            clauses.query(collect.queryWithLocalDefinitions()), position); default -> new SpecialForms(patterns, expressions).expression(context, position);
+                            clauses.query(collect.queryWithLocalDefinitions()),
+                            position);
+            default -> new SpecialForms(patterns, expressions).expression(context, position);
         };
     }
 
@@ -191,12 +196,26 @@ final class AtomBuilder {
                 ExpressionBuilder.qualified(
                         context.functionName().namespace(),
                         context.functionName().symbolicNameString());
-        List<Expression> arguments = context.functionArgument().stream().map(each -> expressions.expression(each.expression())).toList();
- Position position = SourcePositions.of(context);
- if (name.equalsIgnoreCase("exists") && context.DISTINCT() == null && arguments.size() == 1 && arguments.getFirst() instanceof Subquery pattern && pattern.kind() == SubqueryKind.PATTERN) {
- // a pattern is a boolean only as the operand of a logical operator
- return ExpressionBuilder.negated(true, ExpressionBuilder.negated(true, pattern, position), position); }
- return new FunctionCall(FunctionLibrary.canonical(name.toLowerCase(Locale.ROOT)), context.DISTINCT() != null, arguments, position); }
+        List<Expression> arguments =
+                context.functionArgument().stream()
+                        .map(each -> expressions.expression(each.expression()))
+                        .toList();
+        Position position = SourcePositions.of(context);
+        if (name.equalsIgnoreCase("exists")
+                && context.DISTINCT() == null
+                && arguments.size() == 1
+                && arguments.getFirst() instanceof Subquery pattern
+                && pattern.kind() == SubqueryKind.PATTERN) {
+            // a pattern is a boolean only as the operand of a logical operator
+            return ExpressionBuilder.negated(
+                    true, ExpressionBuilder.negated(true, pattern, position), position);
+        }
+        return new FunctionCall(
+                FunctionLibrary.canonical(name.toLowerCase(Locale.ROOT)),
+                context.DISTINCT() != null,
+                arguments,
+                position);
+    }
 
     private Expression trim(TrimFunctionContext context) {
         String name =

@@ -1,27 +1,20 @@
 package dev.hedgerow.cypher.parser;
-import dev.hedgerow.cypher.semantic.Aggregates;
-import java.util.function.BiPredicate;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FinishClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelTypeContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForListClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsIsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertClauseContext;
-import java.util.stream.Stream;
-import dev.hedgerow.cypher.ast.Expression.ListLiteral;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsIsContext;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.semantic.Aggregates;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AddPropContext;
@@ -30,21 +23,24 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DeleteClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FilterClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FinishClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForListClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForeachClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelTypeContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LetClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LimitContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MatchClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MergeActionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MergeClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NodeLabelsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.OrderByContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.OrderBySkipLimitClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ProcedureResultItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.QueryWithLocalDefinitionsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RegularQueryContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsIsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemovePropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnBodyContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnClauseContext;
@@ -52,12 +48,13 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsIsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SingleQueryContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SkipContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SubqueryClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SubqueryScopeContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UnionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UnwindClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WhereClauseContext;
@@ -70,7 +67,7 @@ final class ClauseBuilder {
 
     private final PatternBuilder patterns = new PatternBuilder(this);
     private final QueryBuilder queries = new QueryBuilder(this);
-private final ExpressionBuilder expressions;
+    private final ExpressionBuilder expressions;
     private int clauses;
 
     /**
@@ -84,23 +81,44 @@ private final ExpressionBuilder expressions;
         return expressions;
     }
 
-    Query query(QueryWithLocalDefinitionsContext context) { return queries.query(context); }
+    Query query(QueryWithLocalDefinitionsContext context) {
+        return queries.query(context);
+    }
 
- List<Clause> clauses(List<ClauseContext> contexts) {
- return contexts.stream().flatMap(each -> each.letClause() == null ? Stream.of(clause(each)) : let(each.letClause()).stream()).toList(); }
+    List<Clause> clauses(List<ClauseContext> contexts) {
+        return contexts.stream()
+                .flatMap(each ->
+                        each.letClause() == null
+                                ? Stream.of(clause(each))
+                                : let(each.letClause()).stream())
+                .toList();
+    }
 
- private void count(ParserRuleContext context) { if (++clauses > CLAUSES_MAX) { throw CypherError.UNSUPPORTED.at( SourcePositions.of(context), "The query has more than %,d clauses.".formatted(CLAUSES_MAX)); } }
+    private void count(ParserRuleContext context) {
+        if (++clauses > CLAUSES_MAX) {
+            throw CypherError.UNSUPPORTED.at(
+                    SourcePositions.of(context),
+                    "The query has more than %,d clauses.".formatted(CLAUSES_MAX));
+        }
+    }
 
- private Clause clause(ClauseContext context) { count(context); var clause = (ParserRuleContext) context.getChild(0);
+    private Clause clause(ClauseContext context) {
+        count(context);
+        var clause = (ParserRuleContext) context.getChild(0);
         return switch (clause) {
             case MatchClauseContext match -> match(match);
             case UnwindClauseContext unwind ->
                     new Clause.Unwind(
                             expressions.expression(unwind.expression()),
                             ExpressionBuilder.variable(unwind.variable()));
-            case ForListClauseContext each -> new Clause.Unwind(expressions.expression(each.expression()), ExpressionBuilder.variable(each.variable()));
- case FinishClauseContext _ -> new Clause.Return(QueryBuilder.projection(false, List.of(), SourcePositions.of(clause)));
- case WithClauseContext with ->
+            case ForListClauseContext each ->
+                    new Clause.Unwind(
+                            expressions.expression(each.expression()),
+                            ExpressionBuilder.variable(each.variable()));
+            case FinishClauseContext _ ->
+                    new Clause.Return(
+                            QueryBuilder.projection(false, List.of(), SourcePositions.of(clause)));
+            case WithClauseContext with ->
                     new Clause.With(projection(with.returnBody(), true), where(with.whereClause()));
             case ReturnClauseContext result ->
                     new Clause.Return(projection(result.returnBody(), false));
@@ -108,31 +126,58 @@ private final ExpressionBuilder expressions;
                     new Clause.With(
                             everything(filter, null, null, null),
                             expressions.expression(filter.expression()));
-            
+
             case OrderBySkipLimitClauseContext sort ->
                     new Clause.With(
-                            everything(sort, sort.orderBy(), sort.skip(), sort.limit()),
-                            null);
+                            everything(sort, sort.orderBy(), sort.skip(), sort.limit()), null);
             case SubqueryClauseContext subquery -> subquery(subquery);
- case CallClauseContext call -> call(call);
- default -> update(clause); }; }
+            case CallClauseContext call -> call(call);
+            default -> update(clause);
+        };
+    }
 
- private Clause update(ParserRuleContext clause) { return switch (clause) {
- case CreateClauseContext create -> new Clause.Create(create.patternList().pattern().stream().map(patterns::created).toList());
- case InsertClauseContext insert -> new Clause.Create(insert.insertPatternList().insertPattern().stream().map(patterns::inserted).toList());
- case MergeClauseContext merge -> merge(merge);
- case SetClauseContext set -> new Clause.SetProperties(changes(set));
- case RemoveClauseContext remove -> new Clause.Remove(remove.removeItem().stream().map(this::removal).toList());
- case DeleteClauseContext delete -> new Clause.Delete(delete.DETACH() != null, delete.expression().stream().map(expressions::expression).toList(), SourcePositions.of(delete));
- case ForeachClauseContext each -> new Clause.Foreach(ExpressionBuilder.variable(each.variable()), expressions.expression(each.expression()), clauses(each.clause()));
- default -> throw SourcePositions.unsupported(clause); }; }
+    private Clause update(ParserRuleContext clause) {
+        return switch (clause) {
+            case CreateClauseContext create ->
+                    new Clause.Create(
+                            create.patternList().pattern().stream()
+                                    .map(patterns::created)
+                                    .toList());
+            case InsertClauseContext insert ->
+                    new Clause.Create(
+                            insert.insertPatternList().insertPattern().stream()
+                                    .map(patterns::inserted)
+                                    .toList());
+            case MergeClauseContext merge -> merge(merge);
+            case SetClauseContext set -> new Clause.SetProperties(changes(set));
+            case RemoveClauseContext remove ->
+                    new Clause.Remove(remove.removeItem().stream().map(this::removal).toList());
+            case DeleteClauseContext delete ->
+                    new Clause.Delete(
+                            delete.DETACH() != null,
+                            delete.expression().stream().map(expressions::expression).toList(),
+                            SourcePositions.of(delete));
+            case ForeachClauseContext each ->
+                    new Clause.Foreach(
+                            ExpressionBuilder.variable(each.variable()),
+                            expressions.expression(each.expression()),
+                            clauses(each.clause()));
+            default -> throw SourcePositions.unsupported(clause);
+        };
+    }
 
     private Clause match(MatchClauseContext context) {
-        if (context.searchClause() != null) { throw SourcePositions.unsupported(context.searchClause()); }
- if (!context.hint().isEmpty()) { throw SourcePositions.unsupported(context.hint(0), "Remove the hint; EXPLAIN shows the plan."); }
+        if (context.searchClause() != null) {
+            throw SourcePositions.unsupported(context.searchClause());
+        }
+        if (!context.hint().isEmpty()) {
+            throw SourcePositions.unsupported(
+                    context.hint(0), "Remove the hint; EXPLAIN shows the plan.");
+        }
         return new Clause.Match(
                 context.OPTIONAL() != null,
-                patterns.patterns(context.patternList(), context.matchMode()), where(context.whereClause()),
+                patterns.patterns(context.patternList(), context.matchMode()),
+                where(context.whereClause()),
                 SourcePositions.of(context));
     }
 
@@ -141,16 +186,27 @@ private final ExpressionBuilder expressions;
     }
 
     /** Like {@code UNWIND [value]}, it declares new variables and allows no aggregates. */
- private List<Clause> let(LetClauseContext context) {
- return context.letItem().stream().<Clause>map(each -> { count(each); return new Clause.Unwind(new ListLiteral(List.of(expressions.expression(each.expression()))), ExpressionBuilder.variable(each.variable())); }).toList(); }
+    private List<Clause> let(LetClauseContext context) {
+        return context.letItem().stream()
+                .<Clause>map(each -> {
+                    count(each);
+                    return new Clause.Unwind(
+                            new ListLiteral(List.of(expressions.expression(each.expression()))),
+                            ExpressionBuilder.variable(each.variable()));
+                })
+                .toList();
+    }
 
     /** A projection that keeps all variables. */
     private Projection everything(
-            ParserRuleContext context, @Nullable OrderByContext order,
+            ParserRuleContext context,
+            @Nullable OrderByContext order,
             @Nullable SkipContext skip,
             @Nullable LimitContext limit) {
         return new Projection(
-                false, true, List.of(),
+                false,
+                true,
+                List.of(),
                 order(order),
                 skip(skip),
                 limit(limit),
@@ -158,7 +214,7 @@ private final ExpressionBuilder expressions;
     }
 
     private Projection projection(ReturnBodyContext context, boolean with) {
-        
+
         List<ReturnItemContext> columns = context.returnItems().returnItem();
         if (columns.size() > COLUMNS_MAX) {
             throw CypherError.UNSUPPORTED.at(
@@ -166,8 +222,10 @@ private final ExpressionBuilder expressions;
                     "The clause has more than %,d columns.".formatted(COLUMNS_MAX));
         }
         List<Projection.Item> items = columns.stream().map(each -> item(each, with)).toList();
-        if (context.groupBy() != null) { checkGroupBy(context, items); }
- return new Projection(
+        if (context.groupBy() != null) {
+            checkGroupBy(context, items);
+        }
+        return new Projection(
                 context.DISTINCT() != null,
                 context.returnItems().TIMES() != null,
                 items,
@@ -178,14 +236,33 @@ private final ExpressionBuilder expressions;
     }
 
     /** Accepts the {@code GROUP BY} that names the keys which the projection has anyway. */
- private void checkGroupBy(ReturnBodyContext context, List<Projection.Item> items) {
- List<Expression> written = context.groupBy().expression().stream().map(expressions::expression).toList();
- List<Projection.Item> keys = items.stream().filter(each -> !Aggregates.isIn(each.expression())).toList();
- BiPredicate<Projection.Item, Expression> names = (key, each) -> each.equals(key.expression()) || each.equals(new Variable(key.name(), key.position()));
- boolean same = context.groupBy().ALL() != null || (keys.stream().allMatch(key -> written.stream().anyMatch(each -> names.test(key, each))) && written.stream().allMatch(each -> keys.stream().anyMatch(key -> names.test(key, each))));
- if (!same || keys.size() == items.size() || context.returnItems().TIMES() != null) { throw SourcePositions.unsupported(context.groupBy(), "Group by exactly the columns that stand next to the aggregates."); } }
+    private void checkGroupBy(ReturnBodyContext context, List<Projection.Item> items) {
+        List<Expression> written =
+                context.groupBy().expression().stream().map(expressions::expression).toList();
+        List<Projection.Item> keys =
+                items.stream().filter(each -> !Aggregates.isIn(each.expression())).toList();
+        BiPredicate<Projection.Item, Expression> names =
+                (key, each) ->
+                        each.equals(key.expression())
+                                || each.equals(new Variable(key.name(), key.position()));
+        boolean same =
+                context.groupBy().ALL() != null
+                        || (keys.stream()
+                                        .allMatch(key ->
+                                                written.stream()
+                                                        .anyMatch(each -> names.test(key, each)))
+                                && written.stream()
+                                        .allMatch(each ->
+                                                keys.stream()
+                                                        .anyMatch(key -> names.test(key, each))));
+        if (!same || keys.size() == items.size() || context.returnItems().TIMES() != null) {
+            throw SourcePositions.unsupported(
+                    context.groupBy(),
+                    "Group by exactly the columns that stand next to the aggregates.");
+        }
+    }
 
- private Projection.Item item(ReturnItemContext context, boolean with) {
+    private Projection.Item item(ReturnItemContext context, boolean with) {
         Expression expression = expressions.expression(context.expression());
         Position position = SourcePositions.of(context);
         if (context.variable() != null) {
@@ -235,14 +312,33 @@ private final ExpressionBuilder expressions;
 
     private List<Clause.SetItem> changes(SetClauseContext context) {
         var items = new ArrayList<Clause.SetItem>();
- var adjacent = new ArrayList<Clause.SetItem.Assignment>();
- for (SetItemContext item : context.setItem()) {
- Clause.SetItem.Assignment next = item instanceof SetPropContext property ? new Clause.SetItem.Assignment(property(expressions.expression(property.expression2()), item), expressions.expression(property.expression())) : null;
- if (!adjacent.isEmpty() && (next == null || !next.target().target().equals(adjacent.getFirst().target().target()))) {
- items.add(new Clause.SetItem.Assignments(adjacent)); adjacent.clear(); }
- if (next == null) { items.add(change(item)); } else { adjacent.add(next); } }
- if (!adjacent.isEmpty()) { items.add(new Clause.SetItem.Assignments(adjacent)); }
- return items; }
+        var adjacent = new ArrayList<Clause.SetItem.Assignment>();
+        for (SetItemContext item : context.setItem()) {
+            Clause.SetItem.Assignment next =
+                    item instanceof SetPropContext property
+                            ? new Clause.SetItem.Assignment(
+                                    property(expressions.expression(property.expression2()), item),
+                                    expressions.expression(property.expression()))
+                            : null;
+            if (!adjacent.isEmpty()
+                    && (next == null
+                            || !next.target()
+                                    .target()
+                                    .equals(adjacent.getFirst().target().target()))) {
+                items.add(new Clause.SetItem.Assignments(adjacent));
+                adjacent.clear();
+            }
+            if (next == null) {
+                items.add(change(item));
+            } else {
+                adjacent.add(next);
+            }
+        }
+        if (!adjacent.isEmpty()) {
+            items.add(new Clause.SetItem.Assignments(adjacent));
+        }
+        return items;
+    }
 
     private Clause.SetItem change(SetItemContext context) {
         return switch (context) {
@@ -256,8 +352,11 @@ private final ExpressionBuilder expressions;
                             ExpressionBuilder.variable(add.variable()),
                             expressions.expression(add.expression()),
                             false);
-            case SetLabelsIsContext labels -> new Clause.SetItem.Labels(ExpressionBuilder.variable(labels.variable()), labels(labels.nodeLabelsIs()));
-case SetLabelsContext labels ->
+            case SetLabelsIsContext labels ->
+                    new Clause.SetItem.Labels(
+                            ExpressionBuilder.variable(labels.variable()),
+                            labels(labels.nodeLabelsIs()));
+            case SetLabelsContext labels ->
                     new Clause.SetItem.Labels(
                             ExpressionBuilder.variable(labels.variable()),
                             labels(labels.nodeLabels()));
@@ -270,8 +369,11 @@ case SetLabelsContext labels ->
             case RemovePropContext property ->
                     new Clause.RemoveItem.Property(
                             property(expressions.expression(property.expression2()), context));
-            case RemoveLabelsIsContext labels -> new Clause.RemoveItem.Labels(ExpressionBuilder.variable(labels.variable()), labels(labels.nodeLabelsIs()));
-case RemoveLabelsContext labels ->
+            case RemoveLabelsIsContext labels ->
+                    new Clause.RemoveItem.Labels(
+                            ExpressionBuilder.variable(labels.variable()),
+                            labels(labels.nodeLabelsIs()));
+            case RemoveLabelsContext labels ->
                     new Clause.RemoveItem.Labels(
                             ExpressionBuilder.variable(labels.variable()),
                             labels(labels.nodeLabels()));
@@ -288,10 +390,16 @@ case RemoveLabelsContext labels ->
     }
 
     private static List<String> labels(ParserRuleContext context) {
- return context.getRuleContexts(ParserRuleContext.class).stream().map(each -> switch (each) {
- case SymbolicNameStringContext name -> ExpressionBuilder.name(name);
- case LabelTypeContext label -> ExpressionBuilder.name(label.symbolicNameString());
- default -> throw SourcePositions.unsupported(each); }).toList(); }
+        return context.getRuleContexts(ParserRuleContext.class).stream()
+                .map(each ->
+                        switch (each) {
+                            case SymbolicNameStringContext name -> ExpressionBuilder.name(name);
+                            case LabelTypeContext label ->
+                                    ExpressionBuilder.name(label.symbolicNameString());
+                            default -> throw SourcePositions.unsupported(each);
+                        })
+                .toList();
+    }
 
     private Clause subquery(SubqueryClauseContext context) {
         if (context.subqueryInTransactionsParameters() != null) {
@@ -300,25 +408,43 @@ case RemoveLabelsContext labels ->
         SubqueryScopeContext scope = context.subqueryScope();
         return new Clause.CallSubquery(
                 query(context.queryWithLocalDefinitions()),
-                scope == null ? (beginsWithImport(context.queryWithLocalDefinitions()) ? null : List.of()) : scope.variable().stream().map(ExpressionBuilder::variable).toList(),
+                scope == null
+                        ? (beginsWithImport(context.queryWithLocalDefinitions()) ? null : List.of())
+                        : scope.variable().stream().map(ExpressionBuilder::variable).toList(),
                 scope != null && scope.TIMES() != null,
                 context.OPTIONAL() != null,
                 SourcePositions.of(context));
     }
 
     /** Only a written {@code WITH} imports variables, not the clauses that are rewritten to one. */
- private static boolean beginsWithImport(QueryWithLocalDefinitionsContext context) {
- UnionContext union = context.nextStatement().regularQuery(0).union();
- return union != null && union.singleQuery().stream().anyMatch(each -> !each.clause().isEmpty() && each.clause(0).withClause() != null); }
+    private static boolean beginsWithImport(QueryWithLocalDefinitionsContext context) {
+        UnionContext union = context.nextStatement().regularQuery(0).union();
+        return union != null
+                && union.singleQuery().stream()
+                        .anyMatch(each ->
+                                !each.clause().isEmpty() && each.clause(0).withClause() != null);
+    }
 
- private Clause call(CallClauseContext context) {
- Clause call = procedure(context);
- if (context.OPTIONAL() == null) { return call; }
- Position position = SourcePositions.of(context);
- var result = new Clause.Return(QueryBuilder.projection(!context.procedureResultItem().isEmpty(), List.of(), position));
- return new Clause.CallSubquery(new Query(List.of(new Query.Part(List.of(call, result))), false), List.of(), true, true, position); }
+    private Clause call(CallClauseContext context) {
+        Clause call = procedure(context);
+        if (context.OPTIONAL() == null) {
+            return call;
+        }
+        Position position = SourcePositions.of(context);
+        var result =
+                new Clause.Return(
+                        QueryBuilder.projection(
+                                !context.procedureResultItem().isEmpty(), List.of(), position));
+        return new Clause.CallSubquery(
+                new Query(List.of(new Query.Part(List.of(call, result))), false),
+                List.of(),
+                true,
+                true,
+                position);
+    }
 
- private Clause procedure(CallClauseContext context) { return new Clause.CallProcedure(
+    private Clause procedure(CallClauseContext context) {
+        return new Clause.CallProcedure(
                 ExpressionBuilder.qualified(
                         context.procedureName().namespace(),
                         context.procedureName().symbolicNameString()),

@@ -129,7 +129,10 @@ public final class CypherParser {
             switch (type) {
                 case Cypher25Lexer.LPAREN,
                         Cypher25Lexer.LBRACKET,
-                        Cypher25Lexer.LCURLY, Cypher25Lexer.INTERPOLATED_EXPR_START_SINGLE, Cypher25Lexer.INTERPOLATED_EXPR_START_DOUBLE, Cypher25Lexer.CASE ->
+                        Cypher25Lexer.LCURLY,
+                        Cypher25Lexer.INTERPOLATED_EXPR_START_SINGLE,
+                        Cypher25Lexer.INTERPOLATED_EXPR_START_DOUBLE,
+                        Cypher25Lexer.CASE ->
                         depth++;
                 case Cypher25Lexer.RPAREN,
                         Cypher25Lexer.RBRACKET,

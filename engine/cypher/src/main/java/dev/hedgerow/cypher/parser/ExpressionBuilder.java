@@ -1,11 +1,4 @@
 package dev.hedgerow.cypher.parser;
-import java.util.Locale;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeComparisonContext;
-import dev.hedgerow.cypher.ast.Expression.FunctionCall;
-import dev.hedgerow.cypher.function.FunctionLibrary;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NormalFormComparisonContext;
-import dev.hedgerow.cypher.ast.Expression.Parameter;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParameterContext;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.BinaryOperator;
@@ -13,9 +6,11 @@ import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.LabelPredicate;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Slice;
 import dev.hedgerow.cypher.ast.Expression.Subscript;
@@ -23,10 +18,12 @@ import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +43,17 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.IndexPostfixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelComparisonContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NamespaceContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NormalFormComparisonContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NullComparisonContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NumericLiteralContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParameterContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PostFixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyKeyNameContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyPostfixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RangePostfixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StringAndListComparisonContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeComparisonContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 
 /** Builds expressions from operators and their operands; {@link AtomBuilder} builds the rest. */
@@ -156,19 +156,45 @@ final class ExpressionBuilder {
             case StringAndListComparisonContext text ->
                     new BinaryOperation(
                             textOperator(text), operand, sum(text.expression6()), position);
-            case LabelComparisonContext labels -> negated(labels.NOT() != null, new LabelPredicate(operand, patterns.labels(labels.labelExpression4()), position), position);
- case TypeComparisonContext typed -> negated(typed.NOT() != null, new FunctionCall(FunctionLibrary.IS_TYPED, false, List.of(operand, new Literal(TypeBuilder.type(typed.type()))), position), position);
- case NormalFormComparisonContext form -> negated(form.NOT() != null, new FunctionCall(FunctionLibrary.IS_NORMALIZED, false, List.of(operand, keyword(form.normalForm(), "NFC")), position), position);
+            case LabelComparisonContext labels ->
+                    negated(
+                            labels.NOT() != null,
+                            new LabelPredicate(
+                                    operand, patterns.labels(labels.labelExpression4()), position),
+                            position);
+            case TypeComparisonContext typed ->
+                    negated(
+                            typed.NOT() != null,
+                            new FunctionCall(
+                                    FunctionLibrary.IS_TYPED,
+                                    false,
+                                    List.of(operand, new Literal(TypeBuilder.type(typed.type()))),
+                                    position),
+                            position);
+            case NormalFormComparisonContext form ->
+                    negated(
+                            form.NOT() != null,
+                            new FunctionCall(
+                                    FunctionLibrary.IS_NORMALIZED,
+                                    false,
+                                    List.of(operand, keyword(form.normalForm(), "NFC")),
+                                    position),
+                            position);
             default -> throw SourcePositions.unsupported(context);
         };
     }
 
-    static Expression negated(boolean not, Expression operand, Position position) { return not ? new UnaryOperation(UnaryOperator.NOT, operand, position) : operand; }
+    static Expression negated(boolean not, Expression operand, Position position) {
+        return not ? new UnaryOperation(UnaryOperator.NOT, operand, position) : operand;
+    }
 
- /** A keyword as the argument of a function. */
- static Literal keyword(@Nullable ParserRuleContext context, String otherwise) { return new Literal(context == null ? otherwise : context.getText().toUpperCase(Locale.ROOT)); }
+    /** A keyword as the argument of a function. */
+    static Literal keyword(@Nullable ParserRuleContext context, String otherwise) {
+        return new Literal(
+                context == null ? otherwise : context.getText().toUpperCase(Locale.ROOT));
+    }
 
- private static BinaryOperator textOperator(StringAndListComparisonContext context) {
+    private static BinaryOperator textOperator(StringAndListComparisonContext context) {
         if (context.REGEQ() != null) {
             return BinaryOperator.MATCHES;
         }
@@ -283,9 +309,12 @@ final class ExpressionBuilder {
         return new MapLiteral(entries);
     }
 
-    static Parameter parameter(ParameterContext context) { return new Parameter(unquoted(context.parameterName().getText()), SourcePositions.of(context)); }
+    static Parameter parameter(ParameterContext context) {
+        return new Parameter(
+                unquoted(context.parameterName().getText()), SourcePositions.of(context));
+    }
 
- static Variable variable(VariableContext context) {
+    static Variable variable(VariableContext context) {
         return new Variable(name(context), SourcePositions.of(context));
     }
 
@@ -309,7 +338,8 @@ final class ExpressionBuilder {
     }
 
     static String unquoted(String name) {
-        return name.length() > 1 && name.startsWith("`") ? name.substring(1, name.length() - 1).replace("``", "`")
+        return name.length() > 1 && name.startsWith("`")
+                ? name.substring(1, name.length() - 1).replace("``", "`")
                 : name;
     }
 }

@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.parser;
-import java.util.HexFormat;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** Reads numbers and texts as the language writes them. */
@@ -85,14 +85,19 @@ final class Literals {
                     i += 4;
                 }
                 case '\\', '\'', '"' -> content.append(escaped);
- // as in Neo4j, so that '\d' is a regular expression
- default -> content.append('\\').append(escaped);
+                // as in Neo4j, so that '\d' is a regular expression
+                default -> content.append('\\').append(escaped);
             }
         }
         return content.toString();
     }
 
     private static char unicode(String text, int from, Position position) {
- if (from + 4 < text.length() && text.substring(from, from + 4).chars().allMatch(HexFormat::isHexDigit)) { return (char) HexFormat.fromHexDigits(text, from, from + 4); }
- throw CypherError.INVALID_UNICODE_LITERAL.at(position, "After \\u follow 4 hexadecimal digits."); }
+        if (from + 4 < text.length()
+                && text.substring(from, from + 4).chars().allMatch(HexFormat::isHexDigit)) {
+            return (char) HexFormat.fromHexDigits(text, from, from + 4);
+        }
+        throw CypherError.INVALID_UNICODE_LITERAL.at(
+                position, "After \\u follow 4 hexadecimal digits.");
+    }
 }

@@ -26,10 +26,17 @@ final class SourcePositions {
     }
 
     /** A construct of the grammar that the engine does not have. */
-    static RuntimeException unsupported(ParserRuleContext context) { return unsupported(context, ""); }
+    static RuntimeException unsupported(ParserRuleContext context) {
+        return unsupported(context, "");
+    }
 
- /** The same, with a sentence that says what to do instead. */
- static RuntimeException unsupported(ParserRuleContext context, String advice) {
- String text = text(context);
- return CypherError.UNSUPPORTED.at(of(context), "'%s' is not supported. %s".formatted(text.length() <= 60 ? text : text.substring(0, 59) + "…", advice).strip()); }
+    /** The same, with a sentence that says what to do instead. */
+    static RuntimeException unsupported(ParserRuleContext context, String advice) {
+        String text = text(context);
+        return CypherError.UNSUPPORTED.at(
+                of(context),
+                "'%s' is not supported. %s"
+                        .formatted(text.length() <= 60 ? text : text.substring(0, 59) + "…", advice)
+                        .strip());
+    }
 }

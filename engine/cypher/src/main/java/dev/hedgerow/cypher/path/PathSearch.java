@@ -1,9 +1,8 @@
 package dev.hedgerow.cypher.path;
-import java.util.function.Predicate;
-import dev.hedgerow.cypher.ast.Pattern.Mode;
 
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ast.Pattern.Mode;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,20 +47,37 @@ final class PathSearch {
     /** A path from the start, as its last relationship and the path before it. */
     private record Partial(long node, long relationship, int length, @Nullable Partial before) {
         /** Whether one more relationship to a node would violate the mode. */
- boolean repeats(Mode mode, long next, long to) {
- for (Partial each = this; each != null && mode != Mode.WALK; each = each.before) {
- if (mode == Mode.ACYCLIC ? each.node == to : each.length > 0 && each.relationship == next) { return true; } }
- return false; }
+        boolean repeats(Mode mode, long next, long to) {
+            for (Partial each = this; each != null && mode != Mode.WALK; each = each.before) {
+                if (mode == Mode.ACYCLIC
+                        ? each.node == to
+                        : each.length > 0 && each.relationship == next) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /**
- * The selected paths, the shortest first.
- *
- * @param predicate the paths to select from; null for all
- */
- List<List<RelationshipValue>> find(Batch batch, int row, long start, long end, @Nullable Predicate<List<RelationshipValue>> predicate) {
- if (start == end && step.mode() == Mode.ACYCLIC && step.length().min() > 0) { return List.of(); }
- boolean single = predicate == null && selector.count() == 1 && step.length().min() <= 1 && start != end;
+     * The selected paths, the shortest first.
+     *
+     * @param predicate the paths to select from; null for all
+     */
+    List<List<RelationshipValue>> find(
+            Batch batch,
+            int row,
+            long start,
+            long end,
+            @Nullable Predicate<List<RelationshipValue>> predicate) {
+        if (start == end && step.mode() == Mode.ACYCLIC && step.length().min() > 0) {
+            return List.of();
+        }
+        boolean single =
+                predicate == null
+                        && selector.count() == 1
+                        && step.length().min() <= 1
+                        && start != end;
         Map<Long, Integer> distances = distances(batch, row, start, end, single);
         if (single && !distances.containsKey(start)) {
             return List.of();
@@ -89,7 +106,11 @@ final class PathSearch {
                 : groups >= selector.count();
     }
 
-    private void collect(List<Partial> partials, long end, @Nullable Predicate<List<RelationshipValue>> predicate, List<List<RelationshipValue>> found) {
+    private void collect(
+            List<Partial> partials,
+            long end,
+            @Nullable Predicate<List<RelationshipValue>> predicate,
+            List<List<RelationshipValue>> found) {
         for (Partial partial : partials) {
             boolean full =
                     selector.kind() == Selector.Kind.SHORTEST && found.size() >= selector.count();
@@ -97,7 +118,12 @@ final class PathSearch {
                 return;
             }
             if (partial.node() == end) {
-                execution.budget().step(partial.length()); List<RelationshipValue> path = path(partial); if (predicate == null || predicate.test(path)) { memory.reserve(48 + 32L * partial.length()); found.add(path); }
+                execution.budget().step(partial.length());
+                List<RelationshipValue> path = path(partial);
+                if (predicate == null || predicate.test(path)) {
+                    memory.reserve(48 + 32L * partial.length());
+                    found.add(path);
+                }
             }
         }
     }
@@ -120,7 +146,9 @@ final class PathSearch {
                 long relationship = forward.relationships[at];
                 execution.budget().step(partial.length() >>> 4);
                 Integer distance = distances.get(node);
-                if (distance != null && distance <= left && !partial.repeats(step.mode(), relationship, node)) {
+                if (distance != null
+                        && distance <= left
+                        && !partial.repeats(step.mode(), relationship, node)) {
                     memory.reserve(PARTIAL_PATH);
                     longer.add(new Partial(node, relationship, partial.length() + 1, partial));
                 }

@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher.path;
-import dev.hedgerow.cypher.ast.Pattern.Mode;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern.Length;
+import dev.hedgerow.cypher.ast.Pattern.Mode;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.operator.Labels;
@@ -23,12 +23,17 @@ public record PathStep(
         Direction direction,
         Length length,
         Slot each,
-        List<CompiledExpression> conditions, Mode mode, @Nullable Slot limit) {
+        List<CompiledExpression> conditions,
+        Mode mode,
+        @Nullable Slot limit) {
     /** The slots that the conditions read from the input. */
     BitSet reads() {
         var reads = new BitSet();
         conditions.forEach(condition -> reads.or(condition.reads()));
-        reads.clear(each.index()); if (limit != null) { reads.set(limit.index()); }
+        reads.clear(each.index());
+        if (limit != null) {
+            reads.set(limit.index());
+        }
         return reads;
     }
 

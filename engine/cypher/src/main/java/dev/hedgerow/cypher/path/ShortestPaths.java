@@ -1,13 +1,12 @@
 package dev.hedgerow.cypher.path;
-import java.util.function.Predicate;
-import dev.hedgerow.cypher.execution.CompiledExpression;
-import dev.hedgerow.cypher.execution.Conditions;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.execution.Batch;
+import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.Operator;
 import dev.hedgerow.cypher.execution.RowOperator;
@@ -20,18 +19,32 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the shortest paths between two nodes that are known already.
  *
- * @param predicate on the whole path, which it reads from {@code relationships}. If the shortest path fails it, all paths are tried by increasing length.
+ * @param predicate on the whole path, which it reads from {@code relationships}. If the shortest
+ *     path fails it, all paths are tried by increasing length.
  */
 public record ShortestPaths(
-        Slot from, Slot relationships, Slot to, PathStep path, Selector selector, @Nullable CompiledExpression predicate) implements Step {
+        Slot from,
+        Slot relationships,
+        Slot to,
+        PathStep path,
+        Selector selector,
+        @Nullable CompiledExpression predicate)
+        implements Step {
     @Override
     public BitSet reads() {
-        BitSet reads = SlotBits.union(SlotBits.of(from, to), path.reads(), predicate == null ? SlotBits.NONE : predicate.reads()); reads.andNot(writes()); return reads;
+        BitSet reads =
+                SlotBits.union(
+                        SlotBits.of(from, to),
+                        path.reads(),
+                        predicate == null ? SlotBits.NONE : predicate.reads());
+        reads.andNot(writes());
+        return reads;
     }
 
     @Override
@@ -61,8 +74,15 @@ public record ShortestPaths(
         /** The selected paths, the shortest first. */
         List<List<RelationshipValue>> find(Batch batch, int row, long start, long end) {
             memory.clear();
-            Predicate<List<RelationshipValue>> accepts = predicate == null ? null : each -> { batch.values(relationships.index())[row] = each; return Conditions.isTrue(predicate.evaluator().value(execution, batch, row)); };
- boolean isSingle =
+            Predicate<List<RelationshipValue>> accepts =
+                    predicate == null
+                            ? null
+                            : each -> {
+                                batch.values(relationships.index())[row] = each;
+                                return Conditions.isTrue(
+                                        predicate.evaluator().value(execution, batch, row));
+                            };
+            boolean isSingle =
                     selector.kind() == Selector.Kind.SHORTEST
                             && selector.count() == 1
                             && path.length().min() <= 1
@@ -73,17 +93,27 @@ public record ShortestPaths(
                 }
                 List<RelationshipValue> found =
                         single.find(batch, row, start, end, path.length().max());
-                if (found.isEmpty()) { return List.of(); } if (accepts == null || accepts.test(found)) { return List.of(found); }
+                if (found.isEmpty()) {
+                    return List.of();
+                }
+                if (accepts == null || accepts.test(found)) {
+                    return List.of(found);
+                }
             }
             if (several == null) {
                 several = new PathSearch(path, selector, set, execution, memory);
             }
-            if (accepts != null && selector.kind() == Selector.Kind.SHORTEST_GROUPS && selector.count() == 1) {
- // without a predicate the search prunes by distance, so it is tried first
- List<List<RelationshipValue>> shortest = several.find(batch, row, start, end, null);
- List<List<RelationshipValue>> accepted = shortest.stream().filter(accepts).toList();
- if (shortest.isEmpty() || !accepted.isEmpty()) { return accepted; } }
- return several.find(batch, row, start, end, accepts);
+            if (accepts != null
+                    && selector.kind() == Selector.Kind.SHORTEST_GROUPS
+                    && selector.count() == 1) {
+                // without a predicate the search prunes by distance, so it is tried first
+                List<List<RelationshipValue>> shortest = several.find(batch, row, start, end, null);
+                List<List<RelationshipValue>> accepted = shortest.stream().filter(accepts).toList();
+                if (shortest.isEmpty() || !accepted.isEmpty()) {
+                    return accepted;
+                }
+            }
+            return several.find(batch, row, start, end, accepts);
         }
     }
 

@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enumerates all paths with a length in a range, by depth-first search. Their mode decides about using a node or
- * relationship twice.
+ * Enumerates all paths with a length in a range, by depth-first search. Their mode decides about
+ * using a node or relationship twice.
  *
  * @param relationships the slot that gets the list of relationships
  * @param into whether the last node is known already
@@ -72,8 +72,8 @@ public record VariableExpand(
         private final Reservation memory;
         private long[] walked = new long[16];
 
-/** The node before each walked relationship, and the last one. */
- private long[] visited = new long[17];
+        /** The node before each walked relationship, and the last one. */
+        private long[] visited = new long[17];
 
         private int depth;
         private boolean walking;
@@ -122,7 +122,8 @@ public record VariableExpand(
             long start = in.entities(step.from().index())[row];
             if (start != GraphData.NONE) {
                 depth = 0;
-                visited[0] = start; walking = canGrow(in);
+                visited[0] = start;
+                walking = canGrow(in);
                 if (walking) {
                     level(0).open(start);
                 }
@@ -150,9 +151,13 @@ public record VariableExpand(
                 return;
             }
             long relationship = level.relationships[at];
-            long node = level.nodes[at]; if (repeats(relationship, node) || step.used().contains(batch, row, relationship)) { return; }
+            long node = level.nodes[at];
+            if (repeats(relationship, node) || step.used().contains(batch, row, relationship)) {
+                return;
+            }
             if (depth == walked.length) {
-                walked = Arrays.copyOf(walked, 2 * depth); visited = Arrays.copyOf(visited, 2 * depth + 1);
+                walked = Arrays.copyOf(walked, 2 * depth);
+                visited = Arrays.copyOf(visited, 2 * depth + 1);
             }
             walked[depth] = relationship;
             visited[++depth] = node;
@@ -166,13 +171,28 @@ public record VariableExpand(
             }
         }
 
-        private boolean canGrow(Batch batch) { return depth < step.path().length().max() && LengthLimit.allows(step.path().limit(), batch, row, depth + 1L); }
+        private boolean canGrow(Batch batch) {
+            return depth < step.path().length().max()
+                    && LengthLimit.allows(step.path().limit(), batch, row, depth + 1L);
+        }
 
- private boolean repeats(long relationship, long node) { return switch (step.path().mode()) {
- case WALK -> false; case TRAIL -> contains(walked, depth, relationship); case ACYCLIC -> contains(visited, depth + 1, node); }; }
+        private boolean repeats(long relationship, long node) {
+            return switch (step.path().mode()) {
+                case WALK -> false;
+                case TRAIL -> contains(walked, depth, relationship);
+                case ACYCLIC -> contains(visited, depth + 1, node);
+            };
+        }
 
- private boolean contains(long[] numbers, int count, long number) { execution.budget().step(count >>> 4);
- for (int i = 0; i < count; i++) { if (numbers[i] == number) { return true; } } return false; }
+        private boolean contains(long[] numbers, int count, long number) {
+            execution.budget().step(count >>> 4);
+            for (int i = 0; i < count; i++) {
+                if (numbers[i] == number) {
+                    return true;
+                }
+            }
+            return false;
+        }
 
         private void add(Batch batch, long node) {
             boolean matches =

@@ -46,10 +46,18 @@ final class AggregationPlanner {
         if (!Aggregates.isIn(expression)) {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
         } else {
- // as in Neo4j, an import next to an aggregate is a grouping key
- var _ = ExpressionTree.replace(expression, each -> {
- if (each instanceof Variable(String name, _) && scope.isImported(name)) { addKey(each); }
- return Aggregates.isAggregate(each) ? each : null; }); }
+            // as in Neo4j, an import next to an aggregate is a grouping key
+            var _ =
+                    ExpressionTree.replace(
+                            expression,
+                            each -> {
+                                if (each instanceof Variable(String name, _)
+                                        && scope.isImported(name)) {
+                                    addKey(each);
+                                }
+                                return Aggregates.isAggregate(each) ? each : null;
+                            });
+        }
     }
 
     private static Variable variable(String name) {

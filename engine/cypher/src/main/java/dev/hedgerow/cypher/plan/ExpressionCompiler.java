@@ -280,7 +280,11 @@ final class ExpressionCompiler {
                         }
                         return !first.equals(second);
                     };
-            case MATCHES -> (x, batch, row) -> x.context().patterns().matches(left.value(x, batch, row), right.value(x, batch, row));
+            case MATCHES ->
+                    (x, batch, row) ->
+                            x.context()
+                                    .patterns()
+                                    .matches(left.value(x, batch, row), right.value(x, batch, row));
             default ->
                     (x, batch, row) -> {
                         Object first = left.value(x, batch, row);
@@ -434,16 +438,22 @@ final class ExpressionCompiler {
                             : target);
         }
         List<MapProjection.Item> items = projection.items();
-// an entry wins over a property of the same name, wherever .* stands
- boolean all = items.contains(new MapProjection.AllProperties());
+        // an entry wins over a property of the same name, wherever .* stands
+        boolean all = items.contains(new MapProjection.AllProperties());
         return (x, batch, row) -> {
             Object entity = target.value(x, batch, row);
             if (entity == null) {
                 return null;
             }
-            var map = new MapValue(); if (all) { map.putAll(Properties.all(entity), x.budget()); }
+            var map = new MapValue();
+            if (all) {
+                map.putAll(Properties.all(entity), x.budget());
+            }
             for (int i = 0; i < items.size(); i++) {
-                if (items.get(i) instanceof MapProjection.Entry) { map.put(names.get(i), entries.get(i).value(x, batch, row), x.budget()); } }
+                if (items.get(i) instanceof MapProjection.Entry) {
+                    map.put(names.get(i), entries.get(i).value(x, batch, row), x.budget());
+                }
+            }
             return map;
         };
     }

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.plan;
-import dev.hedgerow.cypher.path.Repeat;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
@@ -31,17 +30,16 @@ import dev.hedgerow.cypher.operator.RelationshipEnds;
 import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.operator.ValueToEntity;
 import dev.hedgerow.cypher.path.PathStep;
+import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.ShortestPaths;
 import dev.hedgerow.cypher.path.VariableExpand;
 import dev.hedgerow.cypher.plan.QueryGraph.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +50,11 @@ import org.jspecify.annotations.Nullable;
  * are pushed down to the first step that binds their variables.
  */
 final class MatchPlanner {
-    
 
     private final PlanContext context;
     private final ExpressionCompiler expressions;
     private final PathPlanner paths;
-private final QueryGraph graph;
+    private final QueryGraph graph;
     private final PendingPredicates conditions = new PendingPredicates();
     private final Relationships relationships = new Relationships();
     private final Set<String> introduced;
@@ -68,23 +65,63 @@ private final QueryGraph graph;
     /** The steps of a clause, and the variables after it. */
     record Plan(List<Step> steps, Scope scope) {}
 
-    private MatchPlanner(PlanContext context, ExpressionCompiler expressions, PathPlanner paths, QueryGraph graph, Set<String> introduced, Scope scope) {
- this.context = context; this.expressions = expressions; this.paths = paths; this.graph = graph; this.introduced = introduced; this.scope = scope; }
+    private MatchPlanner(
+            PlanContext context,
+            ExpressionCompiler expressions,
+            PathPlanner paths,
+            QueryGraph graph,
+            Set<String> introduced,
+            Scope scope) {
+        this.context = context;
+        this.expressions = expressions;
+        this.paths = paths;
+        this.graph = graph;
+        this.introduced = introduced;
+        this.scope = scope;
+    }
 
- static Plan plan(PlanContext context, ExpressionCompiler expressions, List<Pattern> patterns, @Nullable Expression where, Scope scope) {
- var paths = new PathPlanner(context, expressions, null);
- Pattern first = patterns.getFirst();
- return first.isSelected() && !first.isSimple() ? paths.selected(first, where, scope) : plan(context, expressions, paths, patterns, where, scope); }
+    static Plan plan(
+            PlanContext context,
+            ExpressionCompiler expressions,
+            List<Pattern> patterns,
+            @Nullable Expression where,
+            Scope scope) {
+        var paths = new PathPlanner(context, expressions, null);
+        Pattern first = patterns.getFirst();
+        return first.isSelected() && !first.isSimple()
+                ? paths.selected(first, where, scope)
+                : plan(context, expressions, paths, patterns, where, scope);
+    }
 
- static Plan plan(PlanContext context, ExpressionCompiler expressions, PathPlanner paths, List<Pattern> patterns, @Nullable Expression where, Scope scope) {
- Set<String> introduced = patterns.stream().flatMap(Pattern::variables).filter(each -> !scope.contains(each)).collect(Collectors.toSet());
- var predicates = new ArrayList<>(PathPredicates.conjuncts(where));
- var graph = new QueryGraph(patterns.stream().map(each -> PathPredicates.absorb(each, patterns, predicates, introduced)).toList());
- var planner = new MatchPlanner(context, expressions, paths, graph, introduced, scope);
- graph.conditions().forEach(each -> planner.conditions.add(each, introduced));
- predicates.forEach(each -> planner.conditions.add(each, introduced));
- planner.bindKnown(); planner.links(); patterns.forEach(planner::path); planner.filter();
- return new Plan(planner.steps, planner.scope); }
+    static Plan plan(
+            PlanContext context,
+            ExpressionCompiler expressions,
+            PathPlanner paths,
+            List<Pattern> patterns,
+            @Nullable Expression where,
+            Scope scope) {
+        Set<String> introduced =
+                patterns.stream()
+                        .flatMap(Pattern::variables)
+                        .filter(each -> !scope.contains(each))
+                        .collect(Collectors.toSet());
+        var predicates = new ArrayList<>(PathPredicates.conjuncts(where));
+        var graph =
+                new QueryGraph(
+                        patterns.stream()
+                                .map(each ->
+                                        PathPredicates.absorb(
+                                                each, patterns, predicates, introduced))
+                                .toList());
+        var planner = new MatchPlanner(context, expressions, paths, graph, introduced, scope);
+        graph.conditions().forEach(each -> planner.conditions.add(each, introduced));
+        predicates.forEach(each -> planner.conditions.add(each, introduced));
+        planner.bindKnown();
+        planner.links();
+        patterns.forEach(planner::path);
+        planner.filter();
+        return new Plan(planner.steps, planner.scope);
+    }
 
     private boolean isKnown(Set<String> variables) {
         return variables.stream()
@@ -178,14 +215,24 @@ private final QueryGraph graph;
 
     /** Whether the conditions on the relationships of a path can be checked. */
     private boolean isReady(Link link) {
- RelationshipPattern relationship = link.relationship();
- var names = new HashSet<String>();
- if (relationship.where() != null) { names.addAll(PendingPredicates.variables(relationship.where(), introduced)); }
- if (link.isSelected() && link.pattern().where() != null) { names.addAll(PendingPredicates.variables(link.pattern().where(), introduced)); names.remove(link.pattern().path()); }
- if (relationship.group() != null) { names.addAll(ReferencedVariables.of(relationship.group())); }
- relationship.variables().forEach(names::remove);
- if (relationship.properties() != null) { names.addAll(PendingPredicates.variables(relationship.properties(), introduced)); }
- return isKnown(names); }
+        RelationshipPattern relationship = link.relationship();
+        var names = new HashSet<String>();
+        if (relationship.where() != null) {
+            names.addAll(PendingPredicates.variables(relationship.where(), introduced));
+        }
+        if (link.isSelected() && link.pattern().where() != null) {
+            names.addAll(PendingPredicates.variables(link.pattern().where(), introduced));
+            names.remove(link.pattern().path());
+        }
+        if (relationship.group() != null) {
+            names.addAll(ReferencedVariables.of(relationship.group()));
+        }
+        relationship.variables().forEach(names::remove);
+        if (relationship.properties() != null) {
+            names.addAll(PendingPredicates.variables(relationship.properties(), introduced));
+        }
+        return isKnown(names);
+    }
 
     /**
      * About how many rows a relationship gives for each row; infinite when it cannot be followed
@@ -272,7 +319,17 @@ private final QueryGraph graph;
 
     private void follow(Link link) {
         RelationshipPattern relationship = link.relationship();
-        if (relationship.length() == null && isKnown(relationship.variable())) { if (link.isSelected()) { QueryGraph.conditions(relationship.variable(), relationship.properties(), relationship.where()).forEach(each -> conditions.add(each, introduced)); PathPredicates.conjuncts(link.pattern().where()).forEach(each -> conditions.add(each, introduced)); } ends(link);
+        if (relationship.length() == null && isKnown(relationship.variable())) {
+            if (link.isSelected()) {
+                QueryGraph.conditions(
+                                relationship.variable(),
+                                relationship.properties(),
+                                relationship.where())
+                        .forEach(each -> conditions.add(each, introduced));
+                PathPredicates.conjuncts(link.pattern().where())
+                        .forEach(each -> conditions.add(each, introduced));
+            }
+            ends(link);
             return;
         }
         if (link.isSelected()) {
@@ -304,8 +361,11 @@ private final QueryGraph graph;
             relationships.add(slot, relationship.types());
             return;
         }
-        if (relationship.group() != null) { repeat(link, relationship.group(), backwards); return; }
- PathStep path = paths.step(link, scope);
+        if (relationship.group() != null) {
+            repeat(link, relationship.group(), backwards);
+            return;
+        }
+        PathStep path = paths.step(link, scope);
         Slot target = into ? scope.slot(to) : introduce(to, Slot.Kind.NODE);
         Slot slot = list(relationship);
         steps.add(new VariableExpand(source, slot, target, path, into, backwards, labels, used));
@@ -313,18 +373,24 @@ private final QueryGraph graph;
     }
 
     private void repeat(Link link, Pattern group, boolean backwards) {
- String to = backwards ? link.left() : link.right();
- boolean into = isKnown(to);
- Slot source = scope.slot(backwards ? link.right() : link.left());
- Repeat.Group once = paths.group(link, group, backwards, scope);
- Slot target = into ? scope.slot(to) : context.slot(Slot.Kind.NODE);
- if (!into) { end(to, target); }
- Slot list = introduce(link.relationship().variable(), Slot.Kind.VALUE);
- steps.add(new Repeat(source, list, target, into, once, relationships.used(link)));
- relationships.add(list, null);
- for (String name : group.variables().filter(each -> !each.startsWith(" ")).distinct().toList()) { assign(name, PathPlanner.groupVariable(name, group, scope.slot(link.left()), list)); } }
+        String to = backwards ? link.left() : link.right();
+        boolean into = isKnown(to);
+        Slot source = scope.slot(backwards ? link.right() : link.left());
+        Repeat.Group once = paths.group(link, group, backwards, scope);
+        Slot target = into ? scope.slot(to) : context.slot(Slot.Kind.NODE);
+        if (!into) {
+            end(to, target);
+        }
+        Slot list = introduce(link.relationship().variable(), Slot.Kind.VALUE);
+        steps.add(new Repeat(source, list, target, into, once, relationships.used(link)));
+        relationships.add(list, null);
+        for (String name :
+                group.variables().filter(each -> !each.startsWith(" ")).distinct().toList()) {
+            assign(name, PathPlanner.groupVariable(name, group, scope.slot(link.left()), list));
+        }
+    }
 
- /** The condition on a node, unless the types of the relationships imply it. */
+    /** The condition on a node, unless the types of the relationships imply it. */
     private @Nullable LabelExpression labels(
             RelationshipPattern relationship, Direction direction, String node) {
         LabelExpression labels = graph.nodes().get(node);
@@ -357,8 +423,6 @@ private final QueryGraph graph;
         return slot;
     }
 
-    
-
     /**
      * The shortest paths do not depend on what other patterns found, since the order in which the
      * patterns are searched must not matter. So they can share relationships with them.
@@ -374,7 +438,8 @@ private final QueryGraph graph;
                         list,
                         scope.slot(link.right()),
                         path,
-                        link.pattern().selector(), paths.predicate(link, list, scope)));
+                        link.pattern().selector(),
+                        paths.predicate(link, list, scope)));
         if (length == null) {
             Slot single = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
             steps.add(new ValueToEntity(firstOf(list), single));
@@ -445,8 +510,16 @@ private final QueryGraph graph;
     }
 
     private void path(Pattern pattern) {
- if (pattern.mode() == Pattern.Mode.ACYCLIC) { steps.add(new Filter(PathPlanner.isAcyclic(PathPlanner.path(pattern, scope)))); }
- if (pattern.path() != null) { assign(pattern.path(), PathPlanner.path(pattern, scope)); } }
+        if (pattern.mode() == Pattern.Mode.ACYCLIC) {
+            steps.add(new Filter(PathPlanner.isAcyclic(PathPlanner.path(pattern, scope))));
+        }
+        if (pattern.path() != null) {
+            assign(pattern.path(), PathPlanner.path(pattern, scope));
+        }
+    }
 
- private void assign(String name, CompiledExpression value) { steps.add(new Project(List.of(new SlotAssignment(introduce(name, Slot.Kind.VALUE), value)))); }
+    private void assign(String name, CompiledExpression value) {
+        steps.add(
+                new Project(List.of(new SlotAssignment(introduce(name, Slot.Kind.VALUE), value))));
+    }
 }

@@ -1,69 +1,114 @@
 package dev.hedgerow.cypher.plan;
-import java.util.Optional;
+
+import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
-import java.util.HashSet;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
+import dev.hedgerow.cypher.ast.Expression.Quantifier;
 import dev.hedgerow.cypher.ast.Expression.QuantifierKind;
 import dev.hedgerow.cypher.ast.Expression.Variable;
-import dev.hedgerow.cypher.ast.BinaryOperator;
-import org.jspecify.annotations.Nullable;
 import dev.hedgerow.cypher.ast.Pattern;
-import java.util.List;
-import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import dev.hedgerow.cypher.ast.Expression.Quantifier;
-import dev.hedgerow.cypher.ast.Expression.ListLiteral;
-import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Position;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Moves predicates into the search for shortest paths. */
 final class PathPredicates {
- private PathPredicates() {}
+    private PathPredicates() {}
 
- /** The operands of a conjunction. */
- static List<Expression> conjuncts(@Nullable Expression predicate) {
- if (predicate instanceof BinaryOperation(var operator, var left, var right, _) && operator == BinaryOperator.AND) {
- return Stream.concat(conjuncts(left).stream(), conjuncts(right).stream()).toList(); }
- return predicate == null ? List.of() : List.of(predicate); }
+    /** The operands of a conjunction. */
+    static List<Expression> conjuncts(@Nullable Expression predicate) {
+        if (predicate instanceof BinaryOperation(var operator, var left, var right, _)
+                && operator == BinaryOperator.AND) {
+            return Stream.concat(conjuncts(left).stream(), conjuncts(right).stream()).toList();
+        }
+        return predicate == null ? List.of() : List.of(predicate);
+    }
 
- /**
- * Gives a {@code shortestPath(…)} the predicates of its clause that are about its path. As in Neo4j, one that also needs an unconnected pattern or another shortest path only filters the result.
- *
- * @param predicates those that move are removed
- * @param introduced the new variables of the clause
- */
- static Pattern absorb(Pattern pattern, List<Pattern> clause, List<Expression> predicates, Set<String> introduced) {
- if (!pattern.selector().isFunction()) { return pattern; }
- Set<String> connected = pattern.variables().collect(Collectors.toCollection(HashSet::new));
- for (int before = 0; before < connected.size(); ) {
- before = connected.size();
- for (Pattern other : clause) { if (!other.isSelected() && other.variables().anyMatch(connected::contains)) { other.nodes().forEach(each -> connected.add(each.variable())); other.relationships().forEach(each -> connected.add(each.variable())); } } }
- Pattern result = pattern;
- for (Expression predicate : List.copyOf(predicates)) {
- Set<String> variables = PendingPredicates.variables(predicate, introduced);
- if (isAboutPath(pattern, variables) && connected.containsAll(variables)) { predicates.remove(predicate); result = result.and(predicate); } }
- return result; }
+    /**
+     * Gives a {@code shortestPath(…)} the predicates of its clause that are about its path. As in
+     * Neo4j, one that also needs an unconnected pattern or another shortest path only filters the
+     * result.
+     *
+     * @param predicates those that move are removed
+     * @param introduced the new variables of the clause
+     */
+    static Pattern absorb(
+            Pattern pattern,
+            List<Pattern> clause,
+            List<Expression> predicates,
+            Set<String> introduced) {
+        if (!pattern.selector().isFunction()) {
+            return pattern;
+        }
+        Set<String> connected = pattern.variables().collect(Collectors.toCollection(HashSet::new));
+        for (int before = 0; before < connected.size(); ) {
+            before = connected.size();
+            for (Pattern other : clause) {
+                if (!other.isSelected() && other.variables().anyMatch(connected::contains)) {
+                    other.nodes().forEach(each -> connected.add(each.variable()));
+                    other.relationships().forEach(each -> connected.add(each.variable()));
+                }
+            }
+        }
+        Pattern result = pattern;
+        for (Expression predicate : List.copyOf(predicates)) {
+            Set<String> variables = PendingPredicates.variables(predicate, introduced);
+            if (isAboutPath(pattern, variables) && connected.containsAll(variables)) {
+                predicates.remove(predicate);
+                result = result.and(predicate);
+            }
+        }
+        return result;
+    }
 
- private static boolean isAboutPath(Pattern pattern, Set<String> variables) {
- return variables.contains(pattern.relationships().getFirst().variable()) || (pattern.path() != null && variables.contains(pattern.path())); }
+    private static boolean isAboutPath(Pattern pattern, Set<String> variables) {
+        return variables.contains(pattern.relationships().getFirst().variable())
+                || (pattern.path() != null && variables.contains(pattern.path()));
+    }
 
- /**
- * What {@code all} or {@code none} over the nodes or relationships of a path demands of each relationship, so that a breadth-first search can skip the others.
- *
- * @param each the relationship
- */
- static Optional<Expression> onEach(Expression predicate, Pattern pattern, Variable each) {
- if (!(predicate instanceof Quantifier(var kind, var variable, var list, var where)) || where == null || (kind != QuantifierKind.ALL && kind != QuantifierKind.NONE)) { return Optional.empty(); }
- Set<String> own = pattern.variables().collect(Collectors.toSet());
- if (isAboutPath(pattern, PendingPredicates.variables(where, own))) { return Optional.empty(); }
- List<Expression> elements;
- if (isOfPath(list, "nodes", pattern)) { elements = List.of(call("startnode", each), call("endnode", each)); }
- else if (isOfPath(list, "relationships", pattern) || list.equals(new Variable(pattern.relationships().getFirst().variable(), Position.START))) { elements = List.of(each); }
- else { return Optional.empty(); }
- return Optional.of(new Quantifier(kind, variable, new ListLiteral(elements), where)); }
+    /**
+     * What {@code all} or {@code none} over the nodes or relationships of a path demands of each
+     * relationship, so that a breadth-first search can skip the others.
+     *
+     * @param each the relationship
+     */
+    static Optional<Expression> onEach(Expression predicate, Pattern pattern, Variable each) {
+        if (!(predicate instanceof Quantifier(var kind, var variable, var list, var where))
+                || where == null
+                || (kind != QuantifierKind.ALL && kind != QuantifierKind.NONE)) {
+            return Optional.empty();
+        }
+        Set<String> own = pattern.variables().collect(Collectors.toSet());
+        if (isAboutPath(pattern, PendingPredicates.variables(where, own))) {
+            return Optional.empty();
+        }
+        List<Expression> elements;
+        if (isOfPath(list, "nodes", pattern)) {
+            elements = List.of(call("startnode", each), call("endnode", each));
+        } else if (isOfPath(list, "relationships", pattern)
+                || list.equals(
+                        new Variable(
+                                pattern.relationships().getFirst().variable(), Position.START))) {
+            elements = List.of(each);
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(new Quantifier(kind, variable, new ListLiteral(elements), where));
+    }
 
- private static boolean isOfPath(Expression list, String function, Pattern pattern) { return pattern.path() != null && list.equals(call(function, new Variable(pattern.path(), Position.START))); }
+    private static boolean isOfPath(Expression list, String function, Pattern pattern) {
+        return pattern.path() != null
+                && list.equals(call(function, new Variable(pattern.path(), Position.START)));
+    }
 
- private static Expression call(String function, Expression argument) { return new FunctionCall(function, false, List.of(argument), Position.START); }
+    private static Expression call(String function, Expression argument) {
+        return new FunctionCall(function, false, List.of(argument), Position.START);
+    }
 }

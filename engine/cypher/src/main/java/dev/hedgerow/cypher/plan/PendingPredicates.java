@@ -1,9 +1,7 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
-import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Variable;
@@ -28,7 +26,8 @@ final class PendingPredicates {
      * @param pattern all variables that the pattern introduces
      */
     void add(Expression expression, Set<String> pattern) {
-        PathPredicates.conjuncts(expression).forEach(each -> conditions.add(new Condition(each, variables(each, pattern))));
+        PathPredicates.conjuncts(expression)
+                .forEach(each -> conditions.add(new Condition(each, variables(each, pattern))));
     }
 
     /** The variables of the pattern that an expression names. */

@@ -37,7 +37,10 @@ final class QueryGraph {
 
     QueryGraph(List<Pattern> patterns) {
         for (Pattern pattern : patterns) {
-            pattern.nodes().forEach(this::add); if (pattern.where() != null && !pattern.isSelected()) { conditions.add(pattern.where()); }
+            pattern.nodes().forEach(this::add);
+            if (pattern.where() != null && !pattern.isSelected()) {
+                conditions.add(pattern.where());
+            }
             for (int i = 0; i < pattern.relationships().size(); i++) {
                 RelationshipPattern relationship = pattern.relationships().get(i);
                 String left = pattern.nodes().get(i).variable();

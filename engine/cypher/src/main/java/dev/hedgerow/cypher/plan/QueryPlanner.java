@@ -1,6 +1,4 @@
 package dev.hedgerow.cypher.plan;
-import java.util.stream.Collectors;
-import java.util.Objects;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ast.Clause;
@@ -31,7 +29,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Plans queries clause by clause. */
 public final class QueryPlanner {
@@ -100,9 +100,18 @@ public final class QueryPlanner {
     /** Copies the columns of one part to the slots that all parts share. */
     private static Step copy(List<Column> from, List<Column> to) {
         var assignments = new ArrayList<SlotAssignment>();
-        Map<String, Slot> slots = from.stream().collect(Collectors.toMap(Column::name, Column::slot));
- for (Column column : to) { Slot slot = Objects.requireNonNull(slots.get(column.name()));
- assignments.add(new SlotAssignment(column.slot(), new CompiledExpression(VariableEvaluators.variable(slot), SlotBits.of(slot), column.name()))); }
+        Map<String, Slot> slots =
+                from.stream().collect(Collectors.toMap(Column::name, Column::slot));
+        for (Column column : to) {
+            Slot slot = Objects.requireNonNull(slots.get(column.name()));
+            assignments.add(
+                    new SlotAssignment(
+                            column.slot(),
+                            new CompiledExpression(
+                                    VariableEvaluators.variable(slot),
+                                    SlotBits.of(slot),
+                                    column.name())));
+        }
         return new Project(assignments);
     }
 
@@ -148,7 +157,10 @@ public final class QueryPlanner {
                 return scope.with(variable.name(), slot);
             }
             case Clause.With(var projection, Expression where) -> {
-                return scope.onlyImports().withAll(new ProjectionPlanner(context, expressions, steps).plan(projection, where, scope));
+                return scope.onlyImports()
+                        .withAll(
+                                new ProjectionPlanner(context, expressions, steps)
+                                        .plan(projection, where, scope));
             }
             case Clause.Create(var patterns) -> {
                 return updates.create(patterns, scope);
@@ -218,14 +230,16 @@ public final class QueryPlanner {
         QueryPlan plan =
                 plan(
                         call.query(),
-                        part -> call.scope() == null && SubqueryImports.isFirst(part) ? scope.local() : (call.importsAll() ? scope : imported).imported(),
+                        part ->
+                                call.scope() == null && SubqueryImports.isFirst(part)
+                                        ? scope.local()
+                                        : (call.importsAll() ? scope : imported).imported(),
                         call.optional());
         if (plan.isUpdate()) {
             steps.add(new ReadAll());
         }
         List<Slot> results = plan.columns().stream().map(Column::slot).toList();
-        boolean returns =
-                call.query().parts().getFirst().returnsRows();
+        boolean returns = call.query().parts().getFirst().returnsRows();
         steps.add(new Apply(plan, call.optional(), returns, results));
         if (plan.isUpdate()) {
             // a later LIMIT must not end the changes

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.plan;
-import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -13,6 +12,7 @@ import dev.hedgerow.cypher.ast.Query;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +33,13 @@ final class ReferencedVariables {
         return mentioned.names;
     }
 
-    static Set<String> of(Pattern pattern) { var mentioned = new ReferencedVariables(); mentioned.pattern(pattern); return mentioned.names; }
+    static Set<String> of(Pattern pattern) {
+        var mentioned = new ReferencedVariables();
+        mentioned.pattern(pattern);
+        return mentioned.names;
+    }
 
-private void expression(@Nullable Expression expression) {
+    private void expression(@Nullable Expression expression) {
         var _ =
                 ExpressionTree.contains(
                         expression,
@@ -101,7 +105,11 @@ private void expression(@Nullable Expression expression) {
     }
 
     private void pattern(Pattern pattern) {
-        pattern.variables().forEach(names::add); expression(pattern.where()); pattern.relationships().stream().flatMap(each -> Stream.ofNullable(each.group())).forEach(this::pattern);
+        pattern.variables().forEach(names::add);
+        expression(pattern.where());
+        pattern.relationships().stream()
+                .flatMap(each -> Stream.ofNullable(each.group()))
+                .forEach(this::pattern);
         pattern.nodes()
                 .forEach(each -> {
                     expression(each.properties());

@@ -1,10 +1,10 @@
 package dev.hedgerow.cypher.plan;
-import dev.hedgerow.cypher.plan.QueryGraph.Link;
-import dev.hedgerow.cypher.ast.Pattern;
 
 import dev.hedgerow.cypher.ast.LabelExpression;
+import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.operator.UsedRelationships;
+import dev.hedgerow.cypher.plan.QueryGraph.Link;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,11 @@ final class Relationships {
     }
 
     /** Those that a link could match again, and must not. */
-    UsedRelationships used(Link link) { if (link.pattern().mode() == Pattern.Mode.WALK) { return UsedRelationships.NONE; } LabelExpression types = link.relationship().types();
+    UsedRelationships used(Link link) {
+        if (link.pattern().mode() == Pattern.Mode.WALK) {
+            return UsedRelationships.NONE;
+        }
+        LabelExpression types = link.relationship().types();
         return new UsedRelationships(
                 found.stream()
                         .filter(each -> !areDisjoint(each.types(), types))

@@ -16,28 +16,43 @@ final class Scope {
     /** Variables that have no value for a group of rows. */
     private final Set<String> ungrouped;
 
-    /** Variables of the outer query. They are constant in a run of the subquery, and no projection drops them. */
- private final Map<String, Slot> imports;
+    /**
+     * Variables of the outer query. They are constant in a run of the subquery, and no projection
+     * drops them.
+     */
+    private final Map<String, Slot> imports;
 
- private Scope(Map<String, Slot> slots, Map<String, Slot> imports, Set<String> ungrouped) { this.imports = imports;
+    private Scope(Map<String, Slot> slots, Map<String, Slot> imports, Set<String> ungrouped) {
+        this.imports = imports;
         this.slots = slots;
         this.ungrouped = ungrouped;
     }
 
     /** The scope of a group, in which an expression must not use these variables. */
     Scope withUngrouped(Set<String> names) {
-        return new Scope(slots, imports, names); }
+        return new Scope(slots, imports, names);
+    }
 
- /** The scope of a subquery that imports all of these variables. */
- Scope imported() { return new Scope(Map.of(), local().slots, ungrouped); }
+    /** The scope of a subquery that imports all of these variables. */
+    Scope imported() {
+        return new Scope(Map.of(), local().slots, ungrouped);
+    }
 
- /** The scope for an importing {@code WITH}, after which a projection can drop the variables. */
- Scope local() { var all = new LinkedHashMap<>(imports); all.putAll(slots); return new Scope(all, Map.of(), ungrouped); }
+    /** The scope for an importing {@code WITH}, after which a projection can drop the variables. */
+    Scope local() {
+        var all = new LinkedHashMap<>(imports);
+        all.putAll(slots);
+        return new Scope(all, Map.of(), ungrouped);
+    }
 
- /** What is left after a projection without columns. */
- Scope onlyImports() { return new Scope(Map.of(), imports, Set.of()); }
+    /** What is left after a projection without columns. */
+    Scope onlyImports() {
+        return new Scope(Map.of(), imports, Set.of());
+    }
 
- boolean isImported(String name) { return imports.containsKey(name); }
+    boolean isImported(String name) {
+        return imports.containsKey(name);
+    }
 
     Scope with(String name, Slot slot) {
         var copy = new LinkedHashMap<>(slots);

@@ -1,24 +1,23 @@
 package dev.hedgerow.cypher.plan;
-import dev.hedgerow.cypher.ast.Position;
-import dev.hedgerow.cypher.function.FunctionLibrary;
-import dev.hedgerow.cypher.ast.Expression.Literal;
-import dev.hedgerow.cypher.ast.Expression.MapLiteral;
-import dev.hedgerow.cypher.ast.Expression.FunctionCall;
-import java.util.LinkedHashMap;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
+import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Pipeline;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.operator.Project;
 import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.update.Create;
@@ -28,6 +27,7 @@ import dev.hedgerow.cypher.update.Merge;
 import dev.hedgerow.cypher.update.PropertyChange;
 import dev.hedgerow.cypher.update.SetProperties;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -160,7 +160,9 @@ final class UpdatePlanner {
 
     Scope merge(Clause.Merge merge, Scope outer) {
         Pattern pattern = merge.pattern();
-        Pattern plain = pattern.withPath(null); MatchPlanner.Plan search = MatchPlanner.plan(context, expressions, List.of(searched(plain)), null, outer);
+        Pattern plain = pattern.withPath(null);
+        MatchPlanner.Plan search =
+                MatchPlanner.plan(context, expressions, List.of(searched(plain)), null, outer);
         var results = new ArrayList<Slot>();
         Scope scope = outer;
         for (String variable : plain.variables().distinct().toList()) {
@@ -185,19 +187,52 @@ final class UpdatePlanner {
         return path(pattern, scope);
     }
 
-    /** The pattern with its values as they would be stored, so that a second MERGE finds the first. */
- private static Pattern searched(Pattern pattern) {
- return new Pattern(null, pattern.nodes().stream().map(each -> new NodePattern(each.variable(), each.labels(), asStored(each.properties()), null, each.position())).toList(),
- pattern.relationships().stream().map(each -> new RelationshipPattern(each.variable(), each.types(), asStored(each.properties()), null, each.direction(), null, each.position())).toList(),
- pattern.selector(), pattern.mode(), null, pattern.position()); }
+    /**
+     * The pattern with its values as they would be stored, so that a second MERGE finds the first.
+     */
+    private static Pattern searched(Pattern pattern) {
+        return new Pattern(
+                null,
+                pattern.nodes().stream()
+                        .map(each ->
+                                new NodePattern(
+                                        each.variable(),
+                                        each.labels(),
+                                        asStored(each.properties()),
+                                        null,
+                                        each.position()))
+                        .toList(),
+                pattern.relationships().stream()
+                        .map(each ->
+                                new RelationshipPattern(
+                                        each.variable(),
+                                        each.types(),
+                                        asStored(each.properties()),
+                                        null,
+                                        each.direction(),
+                                        null,
+                                        each.position()))
+                        .toList(),
+                pattern.selector(),
+                pattern.mode(),
+                null,
+                pattern.position());
+    }
 
- private static @Nullable Expression asStored(@Nullable Expression properties) {
- if (!(properties instanceof MapLiteral map)) { return properties; }
- var entries = new LinkedHashMap<>(map.entries());
- entries.replaceAll((_, value) -> value instanceof Literal ? value : new FunctionCall(FunctionLibrary.AS_STORED, false, List.of(value), Position.START));
- return new MapLiteral(entries); }
+    private static @Nullable Expression asStored(@Nullable Expression properties) {
+        if (!(properties instanceof MapLiteral map)) {
+            return properties;
+        }
+        var entries = new LinkedHashMap<>(map.entries());
+        entries.replaceAll((_, value) ->
+                value instanceof Literal
+                        ? value
+                        : new FunctionCall(
+                                FunctionLibrary.AS_STORED, false, List.of(value), Position.START));
+        return new MapLiteral(entries);
+    }
 
- void set(List<Clause.SetItem> items, Scope scope) {
+    void set(List<Clause.SetItem> items, Scope scope) {
         steps.add(new SetProperties(changes(items, scope)));
     }
 
@@ -205,7 +240,18 @@ final class UpdatePlanner {
         return items.stream()
                 .<PropertyChange>map(item ->
                         switch (item) {
-                            case Clause.SetItem.Assignments(var all) -> new PropertyChange.Assignments(expressions.compile(all.getFirst().target().target(), scope), all.stream().map(each -> each.target().property()).toList(), all.stream().map(each -> expressions.compile(each.value(), scope)).toList());
+                            case Clause.SetItem.Assignments(var all) ->
+                                    new PropertyChange.Assignments(
+                                            expressions.compile(
+                                                    all.getFirst().target().target(), scope),
+                                            all.stream()
+                                                    .map(each -> each.target().property())
+                                                    .toList(),
+                                            all.stream()
+                                                    .map(each ->
+                                                            expressions.compile(
+                                                                    each.value(), scope))
+                                                    .toList());
                             case Clause.SetItem.AllProperties(var target, var value, var replace) ->
                                     new PropertyChange.AllProperties(
                                             expressions.compile(target, scope),
@@ -226,7 +272,12 @@ final class UpdatePlanner {
                         .<PropertyChange>map(item ->
                                 switch (item) {
                                     case Clause.RemoveItem.Property(var target) ->
-                                            new PropertyChange.Assignments(expressions.compile(target.target(), scope), List.of(target.property()), List.of(expressions.compile(new Literal(null), scope)));
+                                            new PropertyChange.Assignments(
+                                                    expressions.compile(target.target(), scope),
+                                                    List.of(target.property()),
+                                                    List.of(
+                                                            expressions.compile(
+                                                                    new Literal(null), scope)));
                                     case Clause.RemoveItem.Labels(var target, var labels) ->
                                             new PropertyChange.Labels(
                                                     expressions.compile(target, scope),

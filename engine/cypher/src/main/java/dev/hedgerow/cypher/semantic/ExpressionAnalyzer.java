@@ -132,11 +132,18 @@ final class ExpressionAnalyzer {
         }
     }
 
-    private void quantifier(Quantifier quantifier, Variables variables) { check(quantifier.list(), variables);
- if (quantifier.where() == null) { throw CypherError.UNEXPECTED_SYNTAX.at(quantifier.variable().position(), "The predicate is missing. Add WHERE."); }
- refuseAggregates(quantifier.where()); StaticType element = elementType(quantifier.list(), variables); check(quantifier.where(), variables.with(quantifier.variable(), element), true); }
+    private void quantifier(Quantifier quantifier, Variables variables) {
+        check(quantifier.list(), variables);
+        if (quantifier.where() == null) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    quantifier.variable().position(), "The predicate is missing. Add WHERE.");
+        }
+        refuseAggregates(quantifier.where());
+        StaticType element = elementType(quantifier.list(), variables);
+        check(quantifier.where(), variables.with(quantifier.variable(), element), true);
+    }
 
- private void comprehension(ListComprehension list, Variables variables) {
+    private void comprehension(ListComprehension list, Variables variables) {
         check(list.list(), variables);
         Variables inner = variables.with(list.variable());
         refuseAggregates(list.where());

@@ -49,8 +49,12 @@ final class FunctionCheck {
         Signature signature =
                 FunctionLibrary.signature(call.name()).orElseThrow(() -> unknown(call));
         boolean aggregate = FunctionLibrary.isAggregate(call.name());
-        if (call.distinct() && !aggregate) { throw CypherError.INVALID_AGGREGATION.at(call.position(), "Only aggregates accept DISTINCT, not %s.".formatted(call.name())); }
-int count = call.arguments().size();
+        if (call.distinct() && !aggregate) {
+            throw CypherError.INVALID_AGGREGATION.at(
+                    call.position(),
+                    "Only aggregates accept DISTINCT, not %s.".formatted(call.name()));
+        }
+        int count = call.arguments().size();
         int min = signature.min();
         int max = signature.max();
         if (count < min || count > max) {

@@ -52,7 +52,11 @@ final class NameCheck {
             String sentence, String kind, String name, Set<String> known, Position position) {
         String fix = SpellingSuggester.fix(name, known);
         return CypherError.UNKNOWN_NAME.at(
-                position, sentence.formatted(kind, name) + (fix.isEmpty() ? "." : "; " + fix) + (fix.isEmpty() || fix.endsWith("?") ? "" : ".") + " To add it, use 'hedgerow schema apply'.");
+                position,
+                sentence.formatted(kind, name)
+                        + (fix.isEmpty() ? "." : "; " + fix)
+                        + (fix.isEmpty() || fix.endsWith("?") ? "" : ".")
+                        + " To add it, use 'hedgerow schema apply'.");
     }
 
     /** Checks a property of a node or relationship. */

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.semantic;
-import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
@@ -13,6 +12,7 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks patterns and adds their variables. */
@@ -43,7 +43,7 @@ final class PatternAnalyzer {
             }
             for (RelationshipPattern each : pattern.relationships()) {
                 boolean repeatable = pattern.mode() == Pattern.Mode.WALK && each.length() == null;
- if (!relationships.add(each.variable()) && !repeatable) {
+                if (!relationships.add(each.variable()) && !repeatable) {
                     throw CypherError.RELATIONSHIP_UNIQUENESS_VIOLATION.at(
                             each.position(),
                             "A pattern cannot use the relationship '%s' twice."
@@ -58,15 +58,27 @@ final class PatternAnalyzer {
             }
         }
         groups(patterns, variables);
- for (Pattern pattern : patterns) { pattern.nodes().forEach(each -> contents(each, variables)); pattern.relationships().forEach(each -> contents(each, variables)); expressions.checkCondition(pattern.where(), variables); } }
+        for (Pattern pattern : patterns) {
+            pattern.nodes().forEach(each -> contents(each, variables));
+            pattern.relationships().forEach(each -> contents(each, variables));
+            expressions.checkCondition(pattern.where(), variables);
+        }
+    }
 
- /** A variable of a quantified path pattern is one element inside it, and a list outside. */
- private void groups(List<Pattern> patterns, Variables variables) {
- List<Pattern> groups = patterns.stream().flatMap(each -> each.relationships().stream()).flatMap(each -> Stream.ofNullable(each.group())).toList();
- Variables outside = variables.copy();
- for (Pattern group : groups) {
- group.variables().distinct().forEach(name -> variables.declare(name, StaticType.LIST, group.position()));
- match(List.of(group), outside.copy()); }
+    /** A variable of a quantified path pattern is one element inside it, and a list outside. */
+    private void groups(List<Pattern> patterns, Variables variables) {
+        List<Pattern> groups =
+                patterns.stream()
+                        .flatMap(each -> each.relationships().stream())
+                        .flatMap(each -> Stream.ofNullable(each.group()))
+                        .toList();
+        Variables outside = variables.copy();
+        for (Pattern group : groups) {
+            group.variables()
+                    .distinct()
+                    .forEach(name -> variables.declare(name, StaticType.LIST, group.position()));
+            match(List.of(group), outside.copy());
+        }
     }
 
     private void contents(NodePattern node, Variables variables) {
@@ -167,7 +179,11 @@ final class PatternAnalyzer {
             Pattern pattern, NodePattern node, Variables variables, boolean merge) {
         if (merge) {
             refuseParameter(node.properties(), node.position());
-        } if (node.labels() != null && !isConjunction(node.labels())) { throw CypherError.UNEXPECTED_SYNTAX.at(node.position(), "The labels of a new node cannot use |, ! or %."); }
+        }
+        if (node.labels() != null && !isConjunction(node.labels())) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    node.position(), "The labels of a new node cannot use |, ! or %.");
+        }
         labels(node.labels(), StaticType.NODE, node.position());
         properties(node.properties(), StaticType.NODE, variables, node.position());
         if (variables.contains(node.variable())) {
@@ -182,9 +198,13 @@ final class PatternAnalyzer {
         }
     }
 
-    private static boolean isConjunction(LabelExpression labels) { return labels instanceof LabelExpression.Name || (labels instanceof LabelExpression.And(var operands) && operands.stream().allMatch(PatternAnalyzer::isConjunction)); }
+    private static boolean isConjunction(LabelExpression labels) {
+        return labels instanceof LabelExpression.Name
+                || (labels instanceof LabelExpression.And(var operands)
+                        && operands.stream().allMatch(PatternAnalyzer::isConjunction));
+    }
 
- private void createdRelationship(
+    private void createdRelationship(
             RelationshipPattern relationship, Variables variables, boolean merge) {
         Position position = relationship.position();
         if (relationship.length() != null) {

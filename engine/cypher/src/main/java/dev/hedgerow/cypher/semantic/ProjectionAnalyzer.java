@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.semantic;
-import java.util.LinkedHashSet;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression;
@@ -17,6 +16,7 @@ import dev.hedgerow.cypher.ast.Projection.Item;
 import dev.hedgerow.cypher.ast.Projection.SortItem;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +28,23 @@ final class ProjectionAnalyzer {
         this.expressions = expressions;
     }
 
-    /** Checks the projection and returns its columns; afterwards only they and the imports exist. */
- List<String> check(Projection projection, @Nullable Expression where, Variables variables) {
+    /**
+     * Checks the projection and returns its columns; afterwards only they and the imports exist.
+     */
+    List<String> check(Projection projection, @Nullable Expression where, Variables variables) {
         boolean grouped = projection.items().stream().anyMatch(each -> isGrouped(each));
         var keys = new ArrayList<Expression>();
- projection.items().stream().map(Item::expression).filter(each -> !Aggregates.isIn(each)).forEach(keys::add);
- variables.imports().forEach(name -> keys.add(new Variable(name, projection.position())));
- var names = new LinkedHashSet<>(projection.all() ? variables.names().stream().sorted().toList() : List.<String>of());
- projection.items().forEach(each -> names.add(each.name()));
+        projection.items().stream()
+                .map(Item::expression)
+                .filter(each -> !Aggregates.isIn(each))
+                .forEach(keys::add);
+        variables.imports().forEach(name -> keys.add(new Variable(name, projection.position())));
+        var names =
+                new LinkedHashSet<>(
+                        projection.all()
+                                ? variables.names().stream().sorted().toList()
+                                : List.<String>of());
+        projection.items().forEach(each -> names.add(each.name()));
         Variables columns = columns(projection, variables, keys);
         Variables visible = columns.copy();
         if (!grouped && !projection.distinct()) {
@@ -49,7 +58,8 @@ final class ProjectionAnalyzer {
         if (where != null) {
             expressions.checkCondition(projection.renamed(where), visible);
         }
-        variables.replaceBy(columns); return List.copyOf(names);
+        variables.replaceBy(columns);
+        return List.copyOf(names);
     }
 
     private static boolean isGrouped(Item item) {
@@ -67,9 +77,14 @@ final class ProjectionAnalyzer {
         }
         for (Item item : projection.items()) {
             expressions.check(item.expression(), variables);
-            if (variables.isImported(item.name()) && !item.expression().equals(new Variable(item.name(), item.position()))) {
- throw CypherError.VARIABLE_ALREADY_BOUND.at(item.position(), "'%s' is a variable of the outer query. Choose another name.".formatted(item.name())); }
- if (isGrouped(item)) {
+            if (variables.isImported(item.name())
+                    && !item.expression().equals(new Variable(item.name(), item.position()))) {
+                throw CypherError.VARIABLE_ALREADY_BOUND.at(
+                        item.position(),
+                        "'%s' is a variable of the outer query. Choose another name."
+                                .formatted(item.name()));
+            }
+            if (isGrouped(item)) {
                 checkGrouped(item.expression(), keys);
             }
             if (!names.add(item.name()) && !projection.all()) {

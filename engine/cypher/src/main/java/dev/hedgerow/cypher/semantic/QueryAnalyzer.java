@@ -57,14 +57,22 @@ public final class QueryAnalyzer {
     void checkSubquery(Subquery subquery, Variables outer) {
         for (Query.Part part : subquery.query().parts()) {
             for (Clause clause : part.clauses()) {
-                if (changesGraph(clause) || (clause instanceof Clause.Return last && last.isFinish())) { throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                            subquery.position(), "A subquery in an expression can only read, and cannot end with FINISH.");
+                if (changesGraph(clause)
+                        || (clause instanceof Clause.Return last && last.isFinish())) {
+                    throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                            subquery.position(),
+                            "A subquery in an expression can only read, and cannot end with FINISH.");
                 }
             }
         }
         List<String> columns = query(subquery.query(), _ -> outer.imported(), Place.EXPRESSION);
- if (columns.isEmpty() && subquery.query().distinct() && subquery.query().parts().size() > 1 && subquery.kind() == SubqueryKind.COUNT) {
- throw CypherError.INVALID_CLAUSE_COMPOSITION.at(subquery.position(), "In COUNT { … }, each part of a UNION ends with RETURN."); }
+        if (columns.isEmpty()
+                && subquery.query().distinct()
+                && subquery.query().parts().size() > 1
+                && subquery.kind() == SubqueryKind.COUNT) {
+            throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                    subquery.position(), "In COUNT { … }, each part of a UNION ends with RETURN.");
+        }
         if (subquery.kind() == SubqueryKind.COLLECT && columns.size() != 1) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                     subquery.position(), "COLLECT { … } returns exactly one column.");
@@ -72,9 +80,14 @@ public final class QueryAnalyzer {
     }
 
     private static boolean changesGraph(Clause clause) {
- return isUpdate(clause) || (clause instanceof Clause.CallSubquery call && call.query().parts().stream().flatMap(each -> each.clauses().stream()).anyMatch(QueryAnalyzer::changesGraph)); }
+        return isUpdate(clause)
+                || (clause instanceof Clause.CallSubquery call
+                        && call.query().parts().stream()
+                                .flatMap(each -> each.clauses().stream())
+                                .anyMatch(QueryAnalyzer::changesGraph));
+    }
 
- private static boolean isUpdate(Clause clause) {
+    private static boolean isUpdate(Clause clause) {
         return switch (clause) {
             case Clause.Create _,
                     Clause.Merge _,
@@ -117,20 +130,30 @@ public final class QueryAnalyzer {
             if (clause instanceof Clause.Return(var projection)) {
                 if (!last) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                            projection.position(), "RETURN or FINISH is the last clause of a query.");
+                            projection.position(),
+                            "RETURN or FINISH is the last clause of a query.");
                 }
-                if (projection.all() && projection.items().isEmpty() && variables.names().isEmpty() && variables.imports().isEmpty()) {
+                if (projection.all()
+                        && projection.items().isEmpty()
+                        && variables.names().isEmpty()
+                        && variables.imports().isEmpty()) {
                     throw CypherError.NO_VARIABLES_IN_SCOPE.at(
                             projection.position(), "RETURN * needs a variable.");
                 }
                 columns = projections.check(projection, null, variables);
             } else if (clause instanceof Clause.CallProcedure call) {
                 List<String> yielded = procedures.check(call, variables, clauses.size() == 1);
- if (last && clauses.size() > 1 && !yielded.isEmpty() && place != Place.EXPRESSION) { throw CypherError.INVALID_CLAUSE_COMPOSITION.at(call.position(), "A query that reads ends with RETURN."); }
- columns = clauses.size() == 1 ? yielded : List.of();
+                if (last && clauses.size() > 1 && !yielded.isEmpty() && place != Place.EXPRESSION) {
+                    throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                            call.position(), "A query that reads ends with RETURN.");
+                }
+                columns = clauses.size() == 1 ? yielded : List.of();
             } else {
                 clause(clause, variables);
-                boolean ends = isUpdate(clause) || (clause instanceof Clause.CallSubquery call && !call.query().parts().getFirst().returnsRows());
+                boolean ends =
+                        isUpdate(clause)
+                                || (clause instanceof Clause.CallSubquery call
+                                        && !call.query().parts().getFirst().returnsRows());
                 if (last && !ends && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             position(clause), "A query that reads ends with RETURN.");
@@ -150,7 +173,11 @@ public final class QueryAnalyzer {
                 patterns.match(match.patterns(), variables);
                 expressions.checkCondition(match.where(), variables);
             }
-            case Clause.Unwind(Expression list, var variable) -> { if (Aggregates.isIn(list)) { throw CypherError.INVALID_AGGREGATION.at(variable.position(), "Only WITH and RETURN can use aggregates."); }
+            case Clause.Unwind(Expression list, var variable) -> {
+                if (Aggregates.isIn(list)) {
+                    throw CypherError.INVALID_AGGREGATION.at(
+                            variable.position(), "Only WITH and RETURN can use aggregates.");
+                }
                 expressions.check(list, variables);
                 variables.declare(variable.name(), StaticType.ANY, variable.position());
             }
@@ -173,7 +200,12 @@ public final class QueryAnalyzer {
                 }
             }
             case Clause.Delete delete -> delete(delete, variables);
-            case Clause.Foreach(var variable, Expression list, var clauses) -> { if (!clauses.stream().allMatch(QueryAnalyzer::isUpdate)) { throw CypherError.INVALID_CLAUSE_COMPOSITION.at(variable.position(), "FOREACH contains only clauses that change the graph."); }
+            case Clause.Foreach(var variable, Expression list, var clauses) -> {
+                if (!clauses.stream().allMatch(QueryAnalyzer::isUpdate)) {
+                    throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                            variable.position(),
+                            "FOREACH contains only clauses that change the graph.");
+                }
                 expressions.check(list, variables);
                 Variables inner = variables.with(variable);
                 clauses.forEach(each -> clause(each, inner));
@@ -186,7 +218,12 @@ public final class QueryAnalyzer {
 
     private void change(Clause.SetItem item, Variables variables) {
         switch (item) {
-            case Clause.SetItem.Assignments(var assignments) -> { for (Clause.SetItem.Assignment each : assignments) { expressions.check(each.target(), variables); expressions.check(each.value(), variables); } }
+            case Clause.SetItem.Assignments(var assignments) -> {
+                for (Clause.SetItem.Assignment each : assignments) {
+                    expressions.check(each.target(), variables);
+                    expressions.check(each.value(), variables);
+                }
+            }
             case Clause.SetItem.AllProperties(var target, Expression value, _) -> {
                 variables.type(target);
                 expressions.check(value, variables);
@@ -222,7 +259,10 @@ public final class QueryAnalyzer {
         }
         Variables before = variables.copy();
         Function<Query.Part, Variables> outer =
-                part -> call.scope() == null && SubqueryImports.isFirst(part) ? before.local() : (call.importsAll() ? before : imported).imported();
+                part ->
+                        call.scope() == null && SubqueryImports.isFirst(part)
+                                ? before.local()
+                                : (call.importsAll() ? before : imported).imported();
         for (String column : query(call.query(), outer, Place.CALL)) {
             variables.declare(column, StaticType.ANY, call.position());
         }

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.semantic;
-import java.util.Set;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression.Variable;
@@ -8,6 +7,7 @@ import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The variables that an expression can use, with their types. Names that begin with a space are
@@ -17,26 +17,45 @@ final class Variables {
     private final Map<String, StaticType> types;
 
     /** Variables of the outer query. They stay in scope until the end of the subquery. */
- private final Set<String> imports;
+    private final Set<String> imports;
 
- Variables() { this(new LinkedHashMap<>(), Set.of()); }
+    Variables() {
+        this(new LinkedHashMap<>(), Set.of());
+    }
 
- private Variables(Map<String, StaticType> types, Set<String> imports) { this.types = types; this.imports = imports; }
+    private Variables(Map<String, StaticType> types, Set<String> imports) {
+        this.types = types;
+        this.imports = imports;
+    }
 
- Variables copy() { return new Variables(new LinkedHashMap<>(types), imports); }
+    Variables copy() {
+        return new Variables(new LinkedHashMap<>(types), imports);
+    }
 
- /** The variables of a subquery that imports all of these. */
- Variables imported() { return new Variables(new LinkedHashMap<>(types), Set.copyOf(types.keySet())); }
+    /** The variables of a subquery that imports all of these. */
+    Variables imported() {
+        return new Variables(new LinkedHashMap<>(types), Set.copyOf(types.keySet()));
+    }
 
- /** The variables for an importing {@code WITH}, after which a projection can drop them. */
- Variables local() { return new Variables(new LinkedHashMap<>(types), Set.of()); }
+    /** The variables for an importing {@code WITH}, after which a projection can drop them. */
+    Variables local() {
+        return new Variables(new LinkedHashMap<>(types), Set.of());
+    }
 
- /** What is left after a projection without columns. */
- Variables onlyImports() { Variables copy = copy(); copy.types.keySet().retainAll(imports); return copy; }
+    /** What is left after a projection without columns. */
+    Variables onlyImports() {
+        Variables copy = copy();
+        copy.types.keySet().retainAll(imports);
+        return copy;
+    }
 
- Set<String> imports() { return imports; }
+    Set<String> imports() {
+        return imports;
+    }
 
-boolean isImported(String name) { return imports.contains(name); }
+    boolean isImported(String name) {
+        return imports.contains(name);
+    }
 
     /** A copy with one more variable, which hides an outer one of the same name. */
     Variables with(Variable variable) {
@@ -81,7 +100,9 @@ boolean isImported(String name) { return imports.contains(name); }
 
     /** The names that {@code *} stands for, in their order. */
     List<String> names() {
-        return types.keySet().stream().filter(name -> !name.startsWith(" ") && !isImported(name)).toList();
+        return types.keySet().stream()
+                .filter(name -> !name.startsWith(" ") && !isImported(name))
+                .toList();
     }
 
     void replaceBy(Variables others) {

@@ -1,6 +1,4 @@
 package dev.hedgerow.cypher.temporal;
-import java.util.List;
-import java.util.Locale;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
@@ -18,6 +16,8 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,18 +28,32 @@ public final class Durations {
     private static final Pattern UNITS =
             Pattern.compile(
                     "([+-])?P(?:(N)Y)?(?:(N)M)?(?:(N)W)?(?:(N)D)?(?:T(?:(N)H)?(?:(N)M)?(?:(N)S)?)?"
-                            .replace("N", "[+-]?\\d+(?:[.,]\\d+)?"), Pattern.CASE_INSENSITIVE);
+                            .replace("N", "[+-]?\\d+(?:[.,]\\d+)?"),
+                    Pattern.CASE_INSENSITIVE);
     private static final Pattern DATE_AND_TIME =
-            Pattern.compile("P(\\d{4})-?(\\d{2})-?(\\d{2})T(\\d{2}):?(\\d{2}):?(\\d{2}(?:[.,]\\d+)?)");
+            Pattern.compile(
+                    "P(\\d{4})-?(\\d{2})-?(\\d{2})T(\\d{2}):?(\\d{2}):?(\\d{2}(?:[.,]\\d+)?)");
 
     /** Average days of a month: 365.2425 / 12. */
     private static final BigDecimal MONTH = new BigDecimal("30.436875");
 
     private static final BigDecimal DAY = BigDecimal.valueOf(86_400);
 
-    private static final List<String> FIELDS = List.of("years", "quarters", "months", "weeks", "days", "hours", "minutes", "seconds", "milliseconds", "microseconds", "nanoseconds");
+    private static final List<String> FIELDS =
+            List.of(
+                    "years",
+                    "quarters",
+                    "months",
+                    "weeks",
+                    "days",
+                    "hours",
+                    "minutes",
+                    "seconds",
+                    "milliseconds",
+                    "microseconds",
+                    "nanoseconds");
 
-private static final int TEXT_MAX = 200;
+    private static final int TEXT_MAX = 200;
 
     private Durations() {}
 
@@ -71,7 +85,8 @@ private static final int TEXT_MAX = 200;
     }
 
     /** A duration from a map like {@code {days: 1.5, hours: 3}}. */
-    public static DurationValue of(Map<?, ?> written) { Map<String, Object> fields = FieldNames.checked(written, FIELDS);
+    public static DurationValue of(Map<?, ?> written) {
+        Map<String, Object> fields = FieldNames.checked(written, FIELDS);
         BigDecimal months = part(fields, "years", 12).add(part(fields, "quarters", 3));
         BigDecimal days = part(fields, "weeks", 7).add(part(fields, "days", 1));
         BigDecimal seconds =
@@ -171,7 +186,9 @@ private static final int TEXT_MAX = 200;
                 case LocalDate date ->
                         date.plusMonths(duration.months())
                                 .plusDays(duration.days())
-                                .plusDays((seconds < 0 && nanoseconds > 0 ? seconds + 1 : seconds) / 86_400);
+                                .plusDays(
+                                        (seconds < 0 && nanoseconds > 0 ? seconds + 1 : seconds)
+                                                / 86_400);
                 case LocalTime time -> time.plusSeconds(seconds).plusNanos(nanoseconds);
                 case OffsetTime time -> time.plusSeconds(seconds).plusNanos(nanoseconds);
                 default ->

@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.temporal;
-import java.util.Locale;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
@@ -10,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads components of dates, times and durations, like {@code birthday.year}. */
@@ -23,7 +23,8 @@ public final class TemporalComponents {
      *
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID when the type does not have it
      */
-    public static Object get(Object value, String written) { String name = written.toLowerCase(Locale.ROOT);
+    public static Object get(Object value, String written) {
+        String name = written.toLowerCase(Locale.ROOT);
         Object component = value instanceof DurationValue duration ? of(duration, name) : null;
         LocalDate date = TemporalType.date(value);
         if (date != null) {

@@ -1,12 +1,9 @@
 package dev.hedgerow.cypher.temporal;
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Set;
-import java.time.Instant;
 
 import dev.hedgerow.cypher.CypherError;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -16,6 +13,9 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
 import java.time.temporal.Temporal;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,19 +38,37 @@ public final class TemporalFields {
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for missing or impossible fields
      */
     public static Temporal build(TemporalType type, Map<?, ?> written, Instant now) {
- Map<String, Object> fields = FieldNames.checked(written, type);
- ZoneId zone = fields.containsKey("timezone") ? TemporalParser.zone(text(fields.get("timezone"))) : ZoneOffset.UTC;
- if (fields.keySet().equals(Set.of("timezone"))) { return type.of(now.atZone(zone)); }
- if (type == TemporalType.TIME && fields.containsKey("timezone")) {
- // a time has no date, so a named zone stands for its present offset
- fields.put("timezone", zone.getRules().getOffset(now).getId()); }
+        Map<String, Object> fields = FieldNames.checked(written, type);
+        ZoneId zone =
+                fields.containsKey("timezone")
+                        ? TemporalParser.zone(text(fields.get("timezone")))
+                        : ZoneOffset.UTC;
+        if (fields.keySet().equals(Set.of("timezone"))) {
+            return type.of(now.atZone(zone));
+        }
+        if (type == TemporalType.TIME && fields.containsKey("timezone")) {
+            // a time has no date, so a named zone stands for its present offset
+            fields.put("timezone", zone.getRules().getOffset(now).getId());
+        }
         var builder = new TemporalFields(fields);
         Long seconds = builder.integer("epochSeconds");
- Long milliseconds = builder.integer("epochMillis");
- if (seconds != null || milliseconds != null) {
- if (Stream.of("epochSeconds", "epochMillis", "datetime", "date", "time").filter(fields::containsKey).count() > 1) { throw TemporalType.invalid("A Unix time cannot be combined with another temporal value."); }
- fields.put("datetime", (seconds != null ? Instant.ofEpochSecond(seconds) : Instant.ofEpochMilli(Objects.requireNonNull(milliseconds))).atZone(zone)); }
- Object dateBase = builder.base("date", type.hasDate());
+        Long milliseconds = builder.integer("epochMillis");
+        if (seconds != null || milliseconds != null) {
+            if (Stream.of("epochSeconds", "epochMillis", "datetime", "date", "time")
+                            .filter(fields::containsKey)
+                            .count()
+                    > 1) {
+                throw TemporalType.invalid(
+                        "A Unix time cannot be combined with another temporal value.");
+            }
+            fields.put(
+                    "datetime",
+                    (seconds != null
+                                    ? Instant.ofEpochSecond(seconds)
+                                    : Instant.ofEpochMilli(Objects.requireNonNull(milliseconds)))
+                            .atZone(zone));
+        }
+        Object dateBase = builder.base("date", type.hasDate());
         Object timeBase = builder.base("time", type.hasTime());
         if (type.hasDate() && dateBase == null && builder.integer("year") == null) {
             throw TemporalType.invalid("A date needs a year.");
@@ -59,7 +77,7 @@ public final class TemporalFields {
             throw TemporalType.invalid("A time needs an hour.");
         }
         FieldNames.checkComplete(fields, dateBase == null, timeBase == null);
-try {
+        try {
             return builder.build(type, dateBase, timeBase);
         } catch (DateTimeException e) {
             throw TemporalType.invalid(
@@ -74,16 +92,26 @@ try {
         LocalTime time = type.hasTime() ? time(required(timeBase, false)) : LocalTime.MIDNIGHT;
         ZoneId zone = timeBase == null ? null : TemporalType.zone(timeBase);
         Object named = fields.get("timezone");
-        ZoneId wanted = named == null ? Objects.requireNonNullElse(zone, ZoneOffset.UTC) : TemporalParser.zone(text(named));
- if (zone == null) { return type.of(date, time, wanted); }
- if (timeBase instanceof ZonedDateTime base && !type.hasDate()) { date = base.toLocalDate(); }
- // the offset of the base decides in the hour that occurs twice
- ZoneOffset preferred = timeBase instanceof ZonedDateTime base ? base.getOffset() : null;
- return type.of(ZonedDateTime.ofLocal(date.atTime(time), zone, preferred).withZoneSameInstant(wanted));
+        ZoneId wanted =
+                named == null
+                        ? Objects.requireNonNullElse(zone, ZoneOffset.UTC)
+                        : TemporalParser.zone(text(named));
+        if (zone == null) {
+            return type.of(date, time, wanted);
+        }
+        if (timeBase instanceof ZonedDateTime base && !type.hasDate()) {
+            date = base.toLocalDate();
+        }
+        // the offset of the base decides in the hour that occurs twice
+        ZoneOffset preferred = timeBase instanceof ZonedDateTime base ? base.getOffset() : null;
+        return type.of(
+                ZonedDateTime.ofLocal(date.atTime(time), zone, preferred)
+                        .withZoneSameInstant(wanted));
     }
 
     /** Replaces fields of a truncated value; a time zone replaces the old one and moves nothing. */
-    static Temporal replace(TemporalType type, Temporal value, Map<?, ?> written) { Map<String, Object> fields = FieldNames.checked(written, type);
+    static Temporal replace(TemporalType type, Temporal value, Map<?, ?> written) {
+        Map<String, Object> fields = FieldNames.checked(written, type);
         var builder = new TemporalFields(fields);
         LocalDate date = TemporalType.date(value);
         LocalTime time = TemporalType.time(value);

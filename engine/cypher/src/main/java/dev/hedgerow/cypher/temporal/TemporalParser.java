@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.temporal;
-import java.util.Locale;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -10,16 +9,22 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
 import java.time.temporal.Temporal;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads dates and times in the basic and extended formats of ISO 8601. */
 public final class TemporalParser {
-    private static final Pattern DATE = Pattern.compile("([+-]\\d{4,9}|\\d{4})(?:-?W(\\d{1,2})(?:-?(\\d))?|-?(\\d{3})|-?(\\d{2}|(?<=-)\\d(?=-))(?:-?(\\d{2}|(?<=-)\\d))?|-?Q(\\d)(?:-?(\\d{1,2}))?)?");
- private static final Pattern TIME = Pattern.compile("T?(\\d{2}|\\d(?!\\d))(?::?(\\d{2}|(?<=:)\\d(?!\\d))(?::?(\\d{2}|(?<=:)\\d)(?:[.,](\\d{1,9}))?)?)?" + "([Zz]|[+-]\\d{2}(?::?\\d{2}(?::?\\d{2})?)?)?(?:\\[([^\\]]+)\\])?");
+    private static final Pattern DATE =
+            Pattern.compile(
+                    "([+-]\\d{4,9}|\\d{4})(?:-?W(\\d{1,2})(?:-?(\\d))?|-?(\\d{3})|-?(\\d{2}|(?<=-)\\d(?=-))(?:-?(\\d{2}|(?<=-)\\d))?|-?Q(\\d)(?:-?(\\d{1,2}))?)?");
+    private static final Pattern TIME =
+            Pattern.compile(
+                    "T?(\\d{2}|\\d(?!\\d))(?::?(\\d{2}|(?<=:)\\d(?!\\d))(?::?(\\d{2}|(?<=:)\\d)(?:[.,](\\d{1,9}))?)?)?"
+                            + "([Zz]|[+-]\\d{2}(?::?\\d{2}(?::?\\d{2})?)?)?(?:\\[([^\\]]+)\\])?");
 
- private TemporalParser() {}
+    private TemporalParser() {}
 
     /**
      * Reads a value of the type. Without a time zone in the text, types that need one get UTC.
@@ -40,7 +45,12 @@ public final class TemporalParser {
         if (type == TemporalType.DATE) {
             return date(text);
         }
-        int separator = type.hasDate() ? Math.max(text.split("\\[", 2)[0].indexOf('T'), text.split("\\[", 2)[0].indexOf('t')) : -1;
+        int separator =
+                type.hasDate()
+                        ? Math.max(
+                                text.split("\\[", 2)[0].indexOf('T'),
+                                text.split("\\[", 2)[0].indexOf('t'))
+                        : -1;
         LocalDate date = LocalDate.EPOCH;
         String rest = text;
         if (type.hasDate()) {
@@ -57,8 +67,10 @@ public final class TemporalParser {
         if (time.group(6) == null) {
             return type.of(date, local, offset == null ? ZoneOffset.UTC : offset);
         }
-        if (type == TemporalType.TIME) { throw new DateTimeException("a named time zone needs a date"); }
-ZoneId zone = ZoneId.of(time.group(6));
+        if (type == TemporalType.TIME) {
+            throw new DateTimeException("a named time zone needs a date");
+        }
+        ZoneId zone = ZoneId.of(time.group(6));
         if (type == TemporalType.DATE_TIME && offset != null) {
             return zoned(LocalDateTime.of(date, local), offset, zone);
         }
@@ -82,8 +94,12 @@ ZoneId zone = ZoneId.of(time.group(6));
                     .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, Integer.parseInt(date.group(2)))
                     .with(java.time.temporal.ChronoField.DAY_OF_WEEK, day);
         }
-        if (date.group(7) != null) { return LocalDate.of(year, 1, 1).with(IsoFields.QUARTER_OF_YEAR, number(date.group(7), 1)).with(IsoFields.DAY_OF_QUARTER, number(date.group(8), 1)); }
- if (date.group(4) != null) {
+        if (date.group(7) != null) {
+            return LocalDate.of(year, 1, 1)
+                    .with(IsoFields.QUARTER_OF_YEAR, number(date.group(7), 1))
+                    .with(IsoFields.DAY_OF_QUARTER, number(date.group(8), 1));
+        }
+        if (date.group(4) != null) {
             return LocalDate.ofYearDay(year, Integer.parseInt(date.group(4)));
         }
         return LocalDate.of(year, number(date.group(5), 1), number(date.group(6), 1));

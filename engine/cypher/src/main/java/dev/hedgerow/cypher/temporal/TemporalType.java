@@ -49,9 +49,15 @@ public enum TemporalType {
     }
 
     /** The parts of a value that this type has. */
- public Temporal of(ZonedDateTime value) { return switch (this) { case DATE_TIME -> value; case TIME -> value.toOffsetDateTime().toOffsetTime(); default -> of(value.toLocalDate(), value.toLocalTime(), value.getZone()); }; }
+    public Temporal of(ZonedDateTime value) {
+        return switch (this) {
+            case DATE_TIME -> value;
+            case TIME -> value.toOffsetDateTime().toOffsetTime();
+            default -> of(value.toLocalDate(), value.toLocalTime(), value.getZone());
+        };
+    }
 
- /** The date of a value, or null when it has none. */
+    /** The date of a value, or null when it has none. */
     static @Nullable LocalDate date(Object value) {
         return switch (value) {
             case LocalDate date -> date;

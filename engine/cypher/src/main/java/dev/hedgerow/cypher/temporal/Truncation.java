@@ -41,8 +41,10 @@ public final class Truncation {
         if (belowDay && (time == null || !type.hasTime())) {
             throw TemporalType.invalid("A date has no %s.".formatted(name));
         }
-        if (!belowDay && !type.hasDate() && !name.equals("day")) { throw TemporalType.invalid("A time has no %s.".formatted(name)); }
-Temporal truncated =
+        if (!belowDay && !type.hasDate() && !name.equals("day")) {
+            throw TemporalType.invalid("A time has no %s.".formatted(name));
+        }
+        Temporal truncated =
                 type.of(
                         belowDay ? day : date(name, day),
                         belowDay && time != null ? time(name, time) : LocalTime.MIDNIGHT,

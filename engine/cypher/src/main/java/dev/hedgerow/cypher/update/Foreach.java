@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.update;
 
-import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -11,7 +10,6 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.execution.SubqueryRun;
-import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.BitSet;
 import java.util.List;
 

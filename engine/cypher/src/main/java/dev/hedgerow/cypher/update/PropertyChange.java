@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.update;
-import java.util.stream.Stream;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
@@ -10,7 +9,7 @@ import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** A change of properties or labels of one entity, from {@code SET} or {@code REMOVE}. */
 public sealed interface PropertyChange {
@@ -21,8 +20,14 @@ public sealed interface PropertyChange {
     List<CompiledExpression> expressions();
 
     /** Computes all values, then sets the properties; null removes one. */
- record Assignments(CompiledExpression target, List<String> names, List<CompiledExpression> values) implements PropertyChange {
- @Override public List<CompiledExpression> expressions() { return Stream.concat(Stream.of(target), values.stream()).toList(); } }
+    record Assignments(
+            CompiledExpression target, List<String> names, List<CompiledExpression> values)
+            implements PropertyChange {
+        @Override
+        public List<CompiledExpression> expressions() {
+            return Stream.concat(Stream.of(target), values.stream()).toList();
+        }
+    }
 
     /** Sets all properties of a map. */
     record AllProperties(CompiledExpression target, CompiledExpression value, boolean replace)
@@ -49,13 +54,25 @@ public sealed interface PropertyChange {
             return;
         }
         switch (this) {
-            case Assignments(_, List<String> names, List<CompiledExpression> values) -> { var properties = PropertyMaps.copy(execution.graph(), entity);
- for (int i = 0; i < names.size(); i++) { PropertyMaps.put(execution, properties, names.get(i), values.get(i).evaluator().value(execution, batch, row)); }
+            case Assignments(_, List<String> names, List<CompiledExpression> values) -> {
+                var properties = PropertyMaps.copy(execution.graph(), entity);
+                for (int i = 0; i < names.size(); i++) {
+                    PropertyMaps.put(
+                            execution,
+                            properties,
+                            names.get(i),
+                            values.get(i).evaluator().value(execution, batch, row));
+                }
                 PropertyMaps.write(execution, entity, properties);
             }
             case AllProperties(_, CompiledExpression value, boolean replace) -> {
                 Object map = value.evaluator().value(execution, batch, row);
-                if (map == null) { throw CypherError.INVALID_ARGUMENT_TYPE.of(CypherError.Type.TYPE, "SET needs a map, but %s is null. Use coalesce(…, {}).".formatted(value.text())); }
+                if (map == null) {
+                    throw CypherError.INVALID_ARGUMENT_TYPE.of(
+                            CypherError.Type.TYPE,
+                            "SET needs a map, but %s is null. Use coalesce(…, {})."
+                                    .formatted(value.text()));
+                }
                 var properties = PropertyMaps.copy(execution.graph(), entity);
                 var added = Properties.all(map);
                 if (replace) {

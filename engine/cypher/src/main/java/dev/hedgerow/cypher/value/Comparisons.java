@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.value;
-import java.util.Objects;
 
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +64,6 @@ public final class Comparisons {
         return known ? true : null;
     }
 
-    
-
     /** Whether a comparison holds; null when that is unknown or the types have no common order. */
     public static @Nullable Boolean holds(
             ComparisonOperator operator, @Nullable Object left, @Nullable Object right) {
@@ -85,10 +83,11 @@ public final class Comparisons {
             return holds(operator, first, second);
         }
         Integer order = compare(left, right);
- if (order == null) {
- // values without an order still satisfy <= and >= if they are equal
- return operator.accepts(0) && Objects.equals(equal(left, right), true) ? true : null; }
- return operator.accepts(order);
+        if (order == null) {
+            // values without an order still satisfy <= and >= if they are equal
+            return operator.accepts(0) && Objects.equals(equal(left, right), true) ? true : null;
+        }
+        return operator.accepts(order);
     }
 
     private static @Nullable Boolean holds(
@@ -122,8 +121,6 @@ public final class Comparisons {
         };
     }
 
-    
-
     /** Code points in their order, as UTF-8 has it; UTF-16 puts surrogates before some others. */
     private static int text(String left, String right) {
         int common = Math.min(left.length(), right.length());
@@ -138,8 +135,6 @@ public final class Comparisons {
         }
         return Integer.compare(left.length(), right.length());
     }
-
-    
 
     /**
      * The order of {@code ORDER BY}, {@code min} and {@code max}: every value has a place in it.

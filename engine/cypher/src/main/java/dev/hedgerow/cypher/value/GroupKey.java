@@ -1,8 +1,5 @@
 package dev.hedgerow.cypher.value;
 
-import java.time.OffsetTime;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +37,7 @@ public final class GroupKey {
                 map.forEach((key, element) -> keys.put(String.valueOf(key), of(element, budget)));
                 yield keys;
             }
-            
+
             default -> value;
         };
     }

@@ -68,9 +68,13 @@ public final class Operators {
         if (left == null || right == null) {
             return null;
         }
-        boolean alike = (left instanceof String && right instanceof String) || (left instanceof List<?> && right instanceof List<?>);
- if (operator == BinaryOperator.CONCATENATE && !alike) { throw unsuitable(operator, left, right); }
- if (left instanceof List<?> || right instanceof List<?>) {
+        boolean alike =
+                (left instanceof String && right instanceof String)
+                        || (left instanceof List<?> && right instanceof List<?>);
+        if (operator == BinaryOperator.CONCATENATE && !alike) {
+            throw unsuitable(operator, left, right);
+        }
+        if (left instanceof List<?> || right instanceof List<?>) {
             var joined = new ListValue();
             append(joined, left, budget);
             append(joined, right, budget);
@@ -82,7 +86,7 @@ public final class Operators {
             budget.admit((long) first.length() + second.length());
             return first + second;
         }
-        
+
         return compute(operator, left, right);
     }
 

@@ -1,87 +1,129 @@
 package dev.hedgerow.cypher.neo4j;
-import java.util.List;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.harness.Seeds;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
-import java.time.Duration;
-import org.junit.jupiter.api.TestInstance;
-import java.util.LinkedHashMap;
-import dev.hedgerow.kernel.Deadline;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Random;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.harness.Scale;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.TimeUnit;
-import dev.hedgerow.harness.LongTier;
 
-/** Differential test (McKeeman, 1998) against Neo4j Community. {@code -Dseconds=300} stops earlier. */
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Differential test (McKeeman, 1998) against Neo4j Community. {@code -Dseconds=300} stops earlier.
+ */
 @LongTier
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class Neo4jComparisonTest {
- private static final int STATEMENTS = Scale.of(5_000);
- private static final int STATEMENTS_OF_GRAPH = 25;
+    private static final int STATEMENTS = Scale.of(5_000);
+    private static final int STATEMENTS_OF_GRAPH = 25;
 
- /** Longer answers come from Cartesian products, which take long and show nothing new. */
- private static final int ANSWER_MAX = 20_000;
+    /** Longer answers come from Cartesian products, which take long and show nothing new. */
+    private static final int ANSWER_MAX = 20_000;
 
- private final List<String> failures = new ArrayList<>();
- private Neo4jProcess neo4j;
- private int compared;
- private int withRows;
- private int withChanges;
- private int skipped;
+    private final List<String> failures = new ArrayList<>();
+    private Neo4jProcess neo4j;
+    private int compared;
+    private int withRows;
+    private int withChanges;
+    private int skipped;
 
- @BeforeAll void start(@TempDir Path folder) throws IOException, InterruptedException { neo4j = new Neo4jProcess(folder); }
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException, InterruptedException {
+        neo4j = new Neo4jProcess(folder);
+    }
 
- @AfterAll void stop() { neo4j.close(); }
+    @AfterAll
+    void stop() {
+        neo4j.close();
+    }
 
- @Test void recordedAnswersAreThoseOfNeo4j() {
- String graph = RecordedAnswers.graph();
- neo4j.load(graph);
- var answers = new LinkedHashMap<String, String>();
- RecordedAnswers.ofNeo4j().keySet().forEach(query -> answers.put(query, neo4j.answer(query, graph)));
- assertThat(RecordedAnswers.ofNeo4j()).containsAllEntriesOf(answers); }
+    @Test
+    void recordedAnswersAreThoseOfNeo4j() {
+        String graph = RecordedAnswers.graph();
+        neo4j.load(graph);
+        var answers = new LinkedHashMap<String, String>();
+        RecordedAnswers.ofNeo4j()
+                .keySet()
+                .forEach(query -> answers.put(query, neo4j.answer(query, graph)));
+        assertThat(RecordedAnswers.ofNeo4j()).containsAllEntriesOf(answers);
+    }
 
- @Test void randomStatementsHaveTheAnswersAndEffectsOfNeo4j() {
- long seed = Seeds.next();
- System.out.println("seed " + seed);
- Clock clock = Environment.system().clock();
- Deadline end = clock.deadline(Duration.ofSeconds(Long.getLong("seconds", 3_600)));
- for (int i = 0; i < STATEMENTS / STATEMENTS_OF_GRAPH && failures.size() < 10 && !end.passed(clock); i++) { compare(new Random(seed + i)); }
- System.out.printf("%,d statements compared, %,d with rows, %,d with changes; %,d skipped%n", compared, withRows, withChanges, skipped);
- assertThat(failures).isEmpty();
- assertThat(withRows).isGreaterThan(compared / 3);
- assertThat(withChanges).isGreaterThan(compared / 20);
- assertThat(skipped).isLessThan(compared / 10); }
+    @Test
+    void randomStatementsHaveTheAnswersAndEffectsOfNeo4j() {
+        long seed = Seeds.next();
 
- private void compare(Random random) {
- List<List<String>> patterns = new RandomStatement(random).graph();
- String graph = "CREATE " + String.join(", ", patterns.getFirst()) + ", " + String.join(", ", patterns.getLast());
- String reversed = "CREATE " + String.join(", ", patterns.getFirst().reversed()) + ", " + String.join(", ", patterns.getLast().reversed());
- neo4j.load(graph);
- for (int i = 0; i < STATEMENTS_OF_GRAPH; i++) {
- String statement = new RandomStatement(random).statement();
- var own = new OwnDatabase();
- own.load(graph);
- String answer = own.answer(statement, graph);
- own.load(reversed);
- // an answer that depends on the order of the rows is not defined
- if (answer.length() > ANSWER_MAX || !answer.equals(own.answer(statement, reversed))) { skipped++; continue; }
- String expected = neo4j.answer(statement, graph);
- if (expected.equals(Database.ERROR)) {
- // the statement is valid, so this is a limit or a fault of Neo4j
- System.out.printf("Neo4j fails: %s%n  %.300s%n", statement, neo4j.problem());
- skipped++; continue; }
- compared++;
- withRows += expected.contains(": [") ? 1 : 0;
- withChanges += expected.contains(" +[") || expected.contains(" -[") ? 1 : 0;
- if (!answer.equals(expected)) { failures.add("%n%s%n%s%n  Neo4j %.400s%n  ours  %.400s %s".formatted(graph, statement, expected, answer, own.problem())); System.out.println(failures.getLast()); } } }
+        Clock clock = Environment.system().clock();
+        Deadline end = clock.deadline(Duration.ofSeconds(Long.getLong("seconds", 3_600)));
+        for (int i = 0;
+                i < STATEMENTS / STATEMENTS_OF_GRAPH && failures.size() < 10 && !end.passed(clock);
+                i++) {
+            compare(new Random(seed + i));
+        }
+        System.out.printf(
+                "%,d statements compared, %,d with rows, %,d with changes; %,d skipped%n",
+                compared, withRows, withChanges, skipped);
+        assertThat(failures).isEmpty();
+        assertThat(withRows).isGreaterThan(compared / 3);
+        assertThat(withChanges).isGreaterThan(compared / 20);
+        assertThat(skipped).isLessThan(compared / 10);
+    }
+
+    private void compare(Random random) {
+        List<List<String>> patterns = new RandomStatement(random).graph();
+        String graph =
+                "CREATE "
+                        + String.join(", ", patterns.getFirst())
+                        + ", "
+                        + String.join(", ", patterns.getLast());
+        String reversed =
+                "CREATE "
+                        + String.join(", ", patterns.getFirst().reversed())
+                        + ", "
+                        + String.join(", ", patterns.getLast().reversed());
+        neo4j.load(graph);
+        for (int i = 0; i < STATEMENTS_OF_GRAPH; i++) {
+            String statement = new RandomStatement(random).statement();
+            var own = new OwnDatabase();
+            own.load(graph);
+            String answer = own.answer(statement, graph);
+            own.load(reversed);
+            // an answer that depends on the order of the rows is not defined
+            if (answer.length() > ANSWER_MAX || !answer.equals(own.answer(statement, reversed))) {
+                skipped++;
+                continue;
+            }
+            String expected = neo4j.answer(statement, graph);
+            if (expected.equals(Database.ERROR)) {
+                // the statement is valid, so this is a limit or a fault of Neo4j
+                System.out.printf("Neo4j fails: %s%n  %.300s%n", statement, neo4j.problem());
+                skipped++;
+                continue;
+            }
+            compared++;
+            withRows += expected.contains(": [") ? 1 : 0;
+            withChanges += expected.contains(" +[") || expected.contains(" -[") ? 1 : 0;
+            if (!answer.equals(expected)) {
+                failures.add(
+                        "%n%s%n%s%n  Neo4j %.400s%n  ours  %.400s %s"
+                                .formatted(graph, statement, expected, answer, own.problem()));
+                System.out.println(failures.getLast());
+            }
+        }
+    }
 }

@@ -1,51 +1,101 @@
 package dev.hedgerow.cypher.neo4j;
-import java.io.IOException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.io.UncheckedIOException;
-import java.io.BufferedWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Neo4j Community in a JVM of its own. Maven resolves it; {@code -Dmvn=PATH} names another Maven. */
+/**
+ * Neo4j Community in a JVM of its own. Maven resolves it; {@code -Dmvn=PATH} names another Maven.
+ */
 final class Neo4jProcess implements Database, AutoCloseable {
- private static final String SETTINGS = """
+    private static final String SETTINGS =
+            """
             db.query.default_language=CYPHER_25
             db.tx_log.preallocate=false
+            server.memory.query_cache.per_db_cache_num_entries=50
             dbms.usage_report.enabled=false
             server.memory.pagecache.size=32m
             """;
 
- private final Process process;
- private final BufferedReader answers;
- private final BufferedWriter statements;
- private String problem = "";
+    private final Process process;
+    private final BufferedReader answers;
+    private final BufferedWriter statements;
+    private String problem = "";
 
- Neo4jProcess(Path folder) throws IOException, InterruptedException {
- for (String name : List.of("oracle-pom.xml", "Oracle.java")) { Files.writeString(folder.resolve(name), RecordedAnswers.text(name)); }
- Files.writeString(folder.resolve("neo4j.conf"), SETTINGS);
- Path log = folder.resolve("log");
- Process maven = new ProcessBuilder(System.getProperty("mvn", "mvn"), "-B", "-q", "-f", "oracle-pom.xml", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath", "-Dmdep.outputFile=classpath").directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
- assertThat(maven.waitFor()).as(Files.readString(log)).isZero();
- process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", Files.readString(folder.resolve("classpath")).strip(), "Oracle.java", folder.toString()).directory(folder.toFile()).redirectError(log.toFile()).start();
- answers = process.inputReader(StandardCharsets.UTF_8);
- statements = process.outputWriter(StandardCharsets.UTF_8); }
+    Neo4jProcess(Path folder) throws IOException, InterruptedException {
+        for (String name : List.of("oracle-pom.xml", "Oracle.java")) {
+            Files.writeString(folder.resolve(name), RecordedAnswers.text(name));
+        }
+        Files.writeString(folder.resolve("neo4j.conf"), SETTINGS);
+        Path log = folder.resolve("log");
+        Process maven =
+                new ProcessBuilder(
+                                System.getProperty("mvn", "mvn"),
+                                "-B",
+                                "-q",
+                                "-f",
+                                "oracle-pom.xml",
+                                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
+                                "-Dmdep.outputFile=classpath")
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        assertThat(maven.waitFor()).as(Files.readString(log)).isZero();
+        process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Xmx1g",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                Files.readString(folder.resolve("classpath")).strip(),
+                                "Oracle.java",
+                                folder.toString())
+                        .directory(folder.toFile())
+                        .redirectError(log.toFile())
+                        .start();
+        answers = process.inputReader(StandardCharsets.UTF_8);
+        statements = process.outputWriter(StandardCharsets.UTF_8);
+    }
 
- @Override public List<String> run(String statement) {
- try {
- statements.write(statement + "\n");
- statements.flush();
- String line = Objects.requireNonNull(answers.readLine(), "Neo4j has ended");
- if (line.startsWith("!")) { problem = line.substring(1); return List.of(); }
- return List.of(line.split("\t", -1));
- } catch (IOException e) { throw new UncheckedIOException(e); } }
+    @Override
+    public List<String> run(String statement) {
+        try {
+            statements.write(statement + "\n");
+            statements.flush();
+            String line = Objects.requireNonNull(answers.readLine(), "Neo4j has ended");
+            if (line.startsWith("!")) {
+                problem = line.substring(1);
+                return List.of();
+            }
+            return List.of(line.split("\t", -1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
- @Override public void load(String statement) { assertThat(run("MATCH (n) DETACH DELETE n")).as(() -> problem).isNotEmpty(); assertThat(run(statement)).as(() -> problem).isNotEmpty(); }
+    @Override
+    public void load(String statement) {
+        assertThat(run("MATCH (n) DETACH DELETE n")).as(() -> problem).isNotEmpty();
+        assertThat(run(statement)).as(() -> problem).isNotEmpty();
+    }
 
- @Override public String problem() { return problem; }
+    @Override
+    public String problem() {
+        return problem;
+    }
 
- @Override public void close() { process.destroyForcibly().onExit().join(); }
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
 }

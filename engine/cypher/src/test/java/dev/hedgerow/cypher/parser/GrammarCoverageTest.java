@@ -1,79 +1,127 @@
 package dev.hedgerow.cypher.parser;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.TreeSet;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import dev.hedgerow.cypher.MemoryGraph;
-import java.util.Set;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Lexer;
-import org.antlr.v4.runtime.ParserRuleContext;
-import java.util.HashSet;
-import dev.hedgerow.cypher.TestEngine;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
-import org.antlr.v4.runtime.CommonTokenStream;
-import dev.hedgerow.cypher.neo4j.RecordedAnswers;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.cypher.MemoryGraph;
+import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.cypher.neo4j.RecordedAnswers;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.CharStreams;
-import org.antlr.v4.runtime.tree.TerminalNode;
+import org.antlr.v4.runtime.CommonTokenStream;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.atn.ATNState;
 import org.antlr.v4.runtime.atn.RuleTransition;
 import org.antlr.v4.runtime.atn.Transition;
-import org.antlr.v4.runtime.atn.ATNState;
+import org.antlr.v4.runtime.tree.TerminalNode;
+import org.junit.jupiter.api.Test;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Lexer;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
 
 /**
- * No part of the grammar is parsed and ignored. Each token and subrule of each rule for queries occurs in a query whose answer is compared with Neo4j's, or the rule is rejected as a whole. A new version of the grammar fails here until its new parts have such a query.
+ * No part of the grammar is parsed and ignored. Each token and subrule of each rule for queries
+ * occurs in a query whose answer is compared with Neo4j's, or the rule is rejected as a whole. A
+ * new version of the grammar fails here until its new parts have such a query.
  */
 final class GrammarCoverageTest {
- /** Rules whose content does not matter, each with a query that shows its rejection. */
- private static final Map<String, String> REJECTED = Map.of(
- "localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1",
- "useClause", "USE other RETURN 1",
- "hint", "MATCH (n:A) USING INDEX n:A(id) RETURN n",
- "searchClause", "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n",
- "loadCSVClause", "LOAD CSV FROM 'file:///a' AS line RETURN line",
- "subqueryInTransactionsParameters", "CALL () { CREATE () } IN TRANSACTIONS",
- "composableCommandClauses", "SHOW INDEXES YIELD name RETURN name",
- "mapComprehension", "RETURN {k: v IN {a: 1} | k: v}",
- "obfuscatedLiteral", "RETURN ******",
- "allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)");
+    /** Rules whose content does not matter, each with a query that shows its rejection. */
+    private static final Map<String, String> REJECTED =
+            Map.of(
+                    "localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1",
+                    "useClause", "USE other RETURN 1",
+                    "hint", "MATCH (n:A) USING INDEX n:A(id) RETURN n",
+                    "searchClause",
+                            "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n",
+                    "loadCSVClause", "LOAD CSV FROM 'file:///a' AS line RETURN line",
+                    "subqueryInTransactionsParameters", "CALL () { CREATE () } IN TRANSACTIONS",
+                    "composableCommandClauses", "SHOW INDEXES YIELD name RETURN name",
+                    "mapComprehension", "RETURN {k: v IN {a: 1} | k: v}",
+                    "obfuscatedLiteral", "RETURN ******",
+                    "allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)");
 
- /** A list of keywords that are also names. */
- private static final String NAMES = "unescapedSymbolicNameString";
+    /** A list of keywords that are also names. */
+    private static final String NAMES = "unescapedSymbolicNameString";
 
- @Test void rejectedRulesAreRejected() {
- REJECTED.forEach((rule, query) -> {
- assertThat(parts(query)).as(query).anyMatch(each -> each.endsWith(": " + rule));
- assertThatThrownBy(() -> TestEngine.rows(new MemoryGraph(), query)).as(query).hasMessageContaining("not supported"); }); }
+    @Test
+    void rejectedRulesAreRejected() {
+        REJECTED.forEach((rule, query) -> {
+            assertThat(parts(query)).as(query).anyMatch(each -> each.endsWith(": " + rule));
+            assertThatThrownBy(() -> TestEngine.rows(new MemoryGraph(), query))
+                    .as(query)
+                    .hasMessageContaining("not supported");
+        });
+    }
 
- @Test void everyOtherPartOccursInAComparedQuery() {
- var missing = new TreeSet<String>();
- addParts(Cypher25Parser.RULE_queryWithLocalDefinitions, new HashSet<>(), missing);
- assertThat(missing).hasSizeGreaterThan(400).contains("pathMode: ACYCLIC");
- Stream.concat(RecordedAnswers.ofNeo4j().keySet().stream(), REJECTED.values().stream()).forEach(query -> missing.removeAll(parts(query)));
- assertThat(missing).isEmpty(); }
+    @Test
+    void everyOtherPartOccursInAComparedQuery() {
+        var missing = new TreeSet<String>();
+        addParts(Cypher25Parser.RULE_queryWithLocalDefinitions, new HashSet<>(), missing);
+        assertThat(missing).hasSizeGreaterThan(400).contains("pathMode: ACYCLIC");
+        Stream.concat(RecordedAnswers.ofNeo4j().keySet().stream(), REJECTED.values().stream())
+                .forEach(query -> missing.removeAll(parts(query)));
+        assertThat(missing).isEmpty();
+    }
 
- /** Adds what a rule and its subrules can contain, from the grammar's transition network. */
- private static void addParts(int rule, Set<Integer> visited, Set<String> parts) {
- String name = Cypher25Parser.ruleNames[rule];
- if (!visited.add(rule) || REJECTED.containsKey(name) || name.startsWith(NAMES)) { return; }
- for (ATNState state : Cypher25Parser._ATN.states) {
- if (state == null || state.ruleIndex != rule) { continue; }
- for (Transition transition : state.getTransitions()) {
- if (transition instanceof RuleTransition call) { parts.add(name + ": " + Cypher25Parser.ruleNames[call.ruleIndex]); addParts(call.ruleIndex, visited, parts); }
- else if (transition.label() != null) { transition.label().toList().forEach(token -> parts.add(name + ": " + Cypher25Parser.VOCABULARY.getSymbolicName(token))); } } } }
+    /** Adds what a rule and its subrules can contain, from the grammar's transition network. */
+    private static void addParts(int rule, Set<Integer> visited, Set<String> parts) {
+        String name = Cypher25Parser.ruleNames[rule];
+        if (!visited.add(rule) || REJECTED.containsKey(name) || name.startsWith(NAMES)) {
+            return;
+        }
+        for (ATNState state : Cypher25Parser._ATN.states) {
+            if (state == null || state.ruleIndex != rule) {
+                continue;
+            }
+            for (Transition transition : state.getTransitions()) {
+                if (transition instanceof RuleTransition call) {
+                    parts.add(name + ": " + Cypher25Parser.ruleNames[call.ruleIndex]);
+                    addParts(call.ruleIndex, visited, parts);
+                } else if (transition.label() != null) {
+                    transition
+                            .label()
+                            .toList()
+                            .forEach(token ->
+                                    parts.add(
+                                            name
+                                                    + ": "
+                                                    + Cypher25Parser.VOCABULARY.getSymbolicName(
+                                                            token)));
+                }
+            }
+        }
+    }
 
- /** What a query contains; nothing if it has a syntax error. */
- private static Set<String> parts(String query) {
- var parser = new Cypher25Parser(new CommonTokenStream(new Cypher25Lexer(CharStreams.fromString(query))));
- parser.removeErrorListeners();
- ParserRuleContext tree = parser.statements();
- var parts = new HashSet<String>();
- if (parser.getNumberOfSyntaxErrors() == 0) { addParts(tree, parts); }
- return parts; }
+    /** What a query contains; nothing if it has a syntax error. */
+    private static Set<String> parts(String query) {
+        var parser =
+                new Cypher25Parser(
+                        new CommonTokenStream(new Cypher25Lexer(CharStreams.fromString(query))));
+        parser.removeErrorListeners();
+        ParserRuleContext tree = parser.statements();
+        var parts = new HashSet<String>();
+        if (parser.getNumberOfSyntaxErrors() == 0) {
+            addParts(tree, parts);
+        }
+        return parts;
+    }
 
- private static void addParts(ParserRuleContext context, Set<String> parts) {
- String name = Cypher25Parser.ruleNames[context.getRuleIndex()];
- for (int i = 0; i < context.getChildCount(); i++) {
- if (context.getChild(i) instanceof ParserRuleContext inner) { parts.add(name + ": " + Cypher25Parser.ruleNames[inner.getRuleIndex()]); addParts(inner, parts); }
- else if (context.getChild(i) instanceof TerminalNode token) { parts.add(name + ": " + Cypher25Parser.VOCABULARY.getSymbolicName(token.getSymbol().getType())); } } }
+    private static void addParts(ParserRuleContext context, Set<String> parts) {
+        String name = Cypher25Parser.ruleNames[context.getRuleIndex()];
+        for (int i = 0; i < context.getChildCount(); i++) {
+            if (context.getChild(i) instanceof ParserRuleContext inner) {
+                parts.add(name + ": " + Cypher25Parser.ruleNames[inner.getRuleIndex()]);
+                addParts(inner, parts);
+            } else if (context.getChild(i) instanceof TerminalNode token) {
+                parts.add(
+                        name
+                                + ": "
+                                + Cypher25Parser.VOCABULARY.getSymbolicName(
+                                        token.getSymbol().getType()));
+            }
+        }
+    }
 }

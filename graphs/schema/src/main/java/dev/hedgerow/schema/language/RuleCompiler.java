@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.hedgerow.kernel.RegularExpression;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
@@ -190,7 +190,9 @@ final class RuleCompiler {
             try {
                 var pattern = RegularExpression.of(text, _ -> {});
                 add(mark, new Constraint.Check(UNNUMBERED, property.number(), pattern));
-            } catch (IllegalArgumentException e) { problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), ""); }
+            } catch (IllegalArgumentException e) {
+                problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), "");
+            }
         }
     }
 

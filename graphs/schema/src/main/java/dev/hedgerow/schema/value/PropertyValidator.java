@@ -1,6 +1,6 @@
 package dev.hedgerow.schema.value;
-import java.util.function.LongConsumer;
 
+import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
 import dev.hedgerow.schema.Constraint.Range;
@@ -13,7 +13,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
-import dev.hedgerow.kernel.RegularExpression;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A property of a type with the constraints on its values. */
@@ -32,10 +32,9 @@ public final class PropertyValidator {
     private final boolean isUnique;
 
     /** Characters times instructions of one check of a pattern. */
- private static final long STEPS_MAX = 5_000_000;
+    private static final long STEPS_MAX = 5_000_000;
 
-
- private static final int CHECKED_MAX = 4096;
+    private static final int CHECKED_MAX = 4096;
 
     public PropertyValidator(EntityType type, Property property) {
         this.property = property;
@@ -49,7 +48,6 @@ public final class PropertyValidator {
                 type.constraints().stream()
                         .filter(c -> c instanceof Check k && k.property() == property.number())
                         .map(c -> ((Check) c).pattern())
-                        
                         .toList();
         this.isKey = type.key().contains(property);
         this.isUnique =
@@ -134,11 +132,24 @@ public final class PropertyValidator {
     }
 
     private static String problem(RegularExpression rule, String text) {
- if (text.length() > CHECKED_MAX) { return "is longer than the %d characters that a pattern is checked on".formatted(CHECKED_MAX); }
- var steps = new long[1];
- LongConsumer work = more -> { steps[0] += more; if (steps[0] > STEPS_MAX) { throw new IllegalArgumentException("it takes too long"); } };
- try { return rule.isFoundIn(text, work) ? "" : "does not match \"" + rule + "\""; }
- catch (IllegalArgumentException e) { return "cannot be checked against \"%s\": %s".formatted(rule, e.getMessage()); } }
+        if (text.length() > CHECKED_MAX) {
+            return "is longer than the %d characters that a pattern is checked on"
+                    .formatted(CHECKED_MAX);
+        }
+        var steps = new long[1];
+        LongConsumer work =
+                more -> {
+                    steps[0] += more;
+                    if (steps[0] > STEPS_MAX) {
+                        throw new IllegalArgumentException("it takes too long");
+                    }
+                };
+        try {
+            return rule.isFoundIn(text, work) ? "" : "does not match \"" + rule + "\"";
+        } catch (IllegalArgumentException e) {
+            return "cannot be checked against \"%s\": %s".formatted(rule, e.getMessage());
+        }
+    }
 
     private static BigDecimal number(Object value) {
         return switch (value) {

@@ -28,7 +28,7 @@ class RowCheckTest {
                       nick: String? @unique
                     }
                     node Place { country: String number: I32 @key(country, number) }
-                    node Note { text: String? @check("^((a|aa)+)\\\\1b$") }
+                    node Note { text: String? @check("^((a|aa)+)+b$") }
                     edge Knows: Person -> Person @multi { since: Date? }
                     """);
     private static final RowCheck PERSON = RowCheck.of(SCHEMA.node(1));
@@ -104,11 +104,11 @@ class RowCheckTest {
     }
 
     @Test
-    void slowPatternIsStopped() {
+    void patternIsCheckedWithoutBacktracking() {
         assertThat(bad(NOTE, Mode.WHOLE, "text", "a".repeat(60) + "!"))
                 .singleElement()
                 .asString()
-                .contains("takes too long to check");
+                .contains("does not match");
         assertThat(bad(NOTE, Mode.WHOLE, "text", "a".repeat(5_000)))
                 .singleElement()
                 .asString()
