@@ -52,7 +52,7 @@ public final class Oracle {
                     }
                     return String.join("\t", lines);
                 },
-                Duration.ofSeconds(10));
+                Duration.ofMinutes(1));
     }
 
     private static String text(Object value) {

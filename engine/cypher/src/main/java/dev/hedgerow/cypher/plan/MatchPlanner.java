@@ -213,26 +213,8 @@ final class MatchPlanner {
         }
     }
 
-    /** Whether the conditions on the relationships of a path can be checked. */
-    private boolean isReady(Link link) {
-        RelationshipPattern relationship = link.relationship();
-        var names = new HashSet<String>();
-        if (relationship.where() != null) {
-            names.addAll(PendingPredicates.variables(relationship.where(), introduced));
-        }
-        if (link.isSelected() && link.pattern().where() != null) {
-            names.addAll(PendingPredicates.variables(link.pattern().where(), introduced));
-            names.remove(link.pattern().path());
-        }
-        if (relationship.group() != null) {
-            names.addAll(ReferencedVariables.of(relationship.group()));
-        }
-        relationship.variables().forEach(names::remove);
-        if (relationship.properties() != null) {
-            names.addAll(PendingPredicates.variables(relationship.properties(), introduced));
-        }
-        return isKnown(names);
-    }
+    
+    
 
     /**
      * About how many rows a relationship gives for each row; infinite when it cannot be followed
@@ -242,7 +224,7 @@ final class MatchPlanner {
         context.budget().step();
         RelationshipPattern relationship = link.relationship();
         boolean path = link.isSelected() || relationship.length() != null;
-        if (path && !isReady(link)) {
+        if (path && !isKnown(link.needs(introduced))) {
             return Double.MAX_VALUE;
         }
         boolean left = isKnown(link.left());
@@ -320,16 +302,7 @@ final class MatchPlanner {
     private void follow(Link link) {
         RelationshipPattern relationship = link.relationship();
         if (relationship.length() == null && isKnown(relationship.variable())) {
-            if (link.isSelected()) {
-                QueryGraph.conditions(
-                                relationship.variable(),
-                                relationship.properties(),
-                                relationship.where())
-                        .forEach(each -> conditions.add(each, introduced));
-                PathPredicates.conjuncts(link.pattern().where())
-                        .forEach(each -> conditions.add(each, introduced));
-            }
-            ends(link);
+            if (link.isSelected()) { link.predicates().forEach(each -> conditions.add(each, introduced)); } ends(link);
             return;
         }
         if (link.isSelected()) {
@@ -412,14 +385,7 @@ final class MatchPlanner {
         Slot slot = context.slot(Slot.Kind.VALUE);
         String hidden = " list" + slot.index();
         scope = scope.with(hidden, slot);
-        conditions.add(
-                new Comparison(
-                        List.of(
-                                new Variable(name, Position.START),
-                                new Variable(hidden, Position.START)),
-                        List.of(ComparisonOperator.EQUAL),
-                        Position.START),
-                introduced);
+        requireEqual(name, hidden);
         return slot;
     }
 
@@ -442,28 +408,11 @@ final class MatchPlanner {
                         paths.predicate(link, list, scope)));
         if (length == null) {
             Slot single = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
-            steps.add(new ValueToEntity(firstOf(list), single));
+            Slot first = context.slot(Slot.Kind.VALUE); steps.add(new Project(List.of(new SlotAssignment(first, PathPlanner.firstOf(list))))); steps.add(new ValueToEntity(first, single));
         }
     }
 
-    /** A slot with the only element of a list. */
-    private Slot firstOf(Slot list) {
-        Slot first = context.slot(Slot.Kind.VALUE);
-        steps.add(
-                new Project(
-                        List.of(
-                                new SlotAssignment(
-                                        first,
-                                        new CompiledExpression(
-                                                (_, batch, row) ->
-                                                        batch.values(list.index())[row]
-                                                                        instanceof List<?> path
-                                                                ? path.getFirst()
-                                                                : null,
-                                                SlotBits.of(list),
-                                                "relationship")))));
-        return first;
-    }
+    
 
     /** The nodes of a relationship that an earlier clause found. */
     private void ends(Link link) {
@@ -499,15 +448,9 @@ final class MatchPlanner {
             return;
         }
         scope = scope.with(other, found);
-        conditions.add(
-                new Comparison(
-                        List.of(
-                                new Variable(node, Position.START),
-                                new Variable(other, Position.START)),
-                        List.of(ComparisonOperator.EQUAL),
-                        Position.START),
-                introduced);
-    }
+        requireEqual(node, other); }
+
+ private void requireEqual(String left, String right) { conditions.add(new Comparison(List.of(new Variable(left, Position.START), new Variable(right, Position.START)), List.of(ComparisonOperator.EQUAL), Position.START), introduced); }
 
     private void path(Pattern pattern) {
         if (pattern.mode() == Pattern.Mode.ACYCLIC) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the parts of a {@code MATCH} that have a variable length or a selector. */
 final class PathPlanner {
     /** Hidden name of a single relationship of a path. */
-    static final String EACH = " each";
+    private static final String EACH = " each";
 
     private final PlanContext context;
     private final ExpressionCompiler expressions;
@@ -193,7 +193,10 @@ final class PathPlanner {
                 "path");
     }
 
-    /** Whether a path has no node twice. */
+    /** The only element of a list. */
+ static CompiledExpression firstOf(Slot list) { return new CompiledExpression((_, batch, row) -> batch.values(list.index())[row] instanceof List<?> path ? path.getFirst() : null, SlotBits.of(list), "relationship"); }
+
+ /** Whether a path has no node twice. */
     static CompiledExpression isAcyclic(CompiledExpression path) {
         return new CompiledExpression(
                 (execution, batch, row) ->

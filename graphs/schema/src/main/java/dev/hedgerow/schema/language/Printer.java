@@ -166,7 +166,7 @@ public final class Printer {
                             "check",
                             shape.property(check.property()).name()
                                     + ", "
-                                    + quoted(check.pattern().pattern()));
+                                    + quoted(check.pattern().toString()));
         }
     }
 
