@@ -291,10 +291,18 @@ class Graph:
         return build(Release, self._get("release", branch=branch))
 
     def promote(
-        self, commit: str | None = None, *, branch: str = "main", key: str | None = None
+        self,
+        commit: str | None = None,
+        *,
+        branch: str = "main",
+        reason: str | None = None,
+        key: str | None = None,
     ) -> Release:
-        """Pins a commit, by default the newest one. Readers see it until the next change."""
-        return self._release("promote", branch, key, commit)
+        """Pins a commit, by default the newest one. Readers see it until the next change.
+
+        If a check of the branch fails, this needs a ``reason`` and the right to administer.
+        """
+        return self._release("promote", branch, key, commit=commit, reason=reason)
 
     def rollback(self, *, branch: str = "main", key: str | None = None) -> Release:
         """Returns readers to the release before."""
@@ -304,10 +312,8 @@ class Graph:
         """Lets readers see the newest commit again."""
         return self._release("follow", branch, key)
 
-    def _release(
-        self, action: str, branch: str, key: str | None, commit: str | None = None
-    ) -> Release:
-        body = {"action": action, "branch": branch, **({"commit": commit} if commit else {})}
+    def _release(self, action: str, branch: str, key: str | None, **given: str | None) -> Release:
+        body = {"action": action, "branch": branch, **{k: v for k, v in given.items() if v}}
         return build(Release, self._post("release", body, key or new_key()))
 
     def warm(self, *, key: str | None = None) -> Operation:

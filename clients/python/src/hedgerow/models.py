@@ -291,6 +291,7 @@ class PinnedRelease:
     actor: str
     since: datetime
     previous: str | None = None
+    reason: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

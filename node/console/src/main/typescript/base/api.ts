@@ -50,6 +50,10 @@ export interface Branch {
     forkedAt?: string;
     /** Whether only merges of reviews change it */
     protected: boolean;
+    /** Whether authors may merge their own reviews although it is protected */
+    allowSelfMerge: boolean;
+    /** Among tokens with a branch prefix, the only one that may change it */
+    owner?: string;
     /** The number of commits that the parent does not contain, at most 1,000 */
     ahead: number;
     /** The number of commits of the parent that the branch does not contain, at most 1,000 */
@@ -89,6 +93,8 @@ export interface Change {
 /** A request to change a branch. */
 export interface ChangeBranch {
     protected: boolean;
+    /** Whether authors may merge their own reviews into the protected branch */
+    allowSelfMerge?: boolean;
 }
 
 /** A request to change the schemas of many graphs. */
@@ -117,6 +123,8 @@ export interface ChangeRelease {
     branch?: string;
     /** For `promote`; the newest one when absent */
     commit?: string;
+    /** Why the commit is promoted although a check fails; needs the right to administer */
+    reason?: string;
 }
 
 /** A request to change a schema. */
@@ -759,10 +767,12 @@ export interface MergePreview {
 
 /** A request to merge the branch of a review. */
 export interface MergeReview {
-    /** The merge is refused if `from` has another head */
+    /** The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits. */
     ifFrom?: string;
     /** The merge is refused if `into` has another head */
     ifInto?: string;
+    /** The merge is refused if the decisions have another digest. Required if someone else has made one of them. */
+    ifDecisions?: string;
     /** Default: title and message of the review */
     message?: string;
     /** Why the branch is merged although a check fails */
@@ -891,6 +901,8 @@ export interface PinnedRelease {
     since: string;
     /** The commit that a rollback returns to */
     previous?: string;
+    /** Why it was promoted although a check fails */
+    reason?: string;
 }
 
 /** The volume and the instance of a graph's projection. */
@@ -1183,7 +1195,7 @@ export interface Review {
     state: "open" | "returned" | "merged" | "closed";
     /** The last time that a reviewer gave it back to its author */
     returned?: ReviewReturn;
-    /** What the merge would do now, with the stored decisions. Absent if the review has ended or a branch was deleted, while the node is too busy, and for the last reviews of a list that takes long. */
+    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and for the last reviews of a list that takes long. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;
@@ -1218,6 +1230,8 @@ export interface ReviewEffect {
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;
+    /** A digest of the stored decisions, empty without any; send it as `ifDecisions` */
+    decisions: string;
     /** The numbers of inserted, changed and deleted rows by type */
     counts: Record<string, Counts>;
     /** The number of conflicts without a decision that applies */
@@ -1226,6 +1240,10 @@ export interface ReviewEffect {
     violations: Violation[];
     /** Checks of `into` that have rows on the result, or cannot run on it */
     failedChecks: string[];
+    /** Checks that the merge adds, alters or removes */
+    changedChecks: string[];
+    /** Why the protection of `into` does not let the caller merge */
+    objection?: string;
     /** How the merge changes the schema */
     schema: SchemaChange[];
     /** Names of the graph's queries that run now, and would fail after the merge */

@@ -73,7 +73,8 @@ interface ConflictOptions {
     id: string;
     branches: { from: string; into: string };
     schema: Schema | undefined;
-    onDecided: () => void;
+    /** Runs the request that stores a decision. */
+    deciding: (store: () => Promise<unknown>) => Promise<void>;
 }
 
 /** The one conflict that the keys are for. */
@@ -84,7 +85,7 @@ function OpenConflict({
     id,
     branches,
     schema,
-    onDecided,
+    deciding,
 }: ConflictOptions & {
     item: ReviewConflict;
     next: () => void;
@@ -105,13 +106,14 @@ function OpenConflict({
         }
         setBusy(true);
         try {
-            await decide(
-                graph,
-                id,
-                item,
-                take === "value" ? { value: parsed(schema, type, conflict.property, typed) } : { take },
+            await deciding(() =>
+                decide(
+                    graph,
+                    id,
+                    item,
+                    take === "value" ? { value: parsed(schema, type, conflict.property, typed) } : { take },
+                ),
             );
-            onDecided();
             next();
         } catch (failure) {
             setError(failure as Error);

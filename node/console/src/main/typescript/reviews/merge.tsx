@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
 import type { Review, ReviewEffect } from "../base/api";
-import { client, useBranches, useCaller } from "../base/data";
+import { client, useCaller } from "../base/data";
 import { plural, short, totals } from "../base/format";
 import { Button, Failure, Link, Time } from "../base/parts";
 import { go } from "../base/place";
@@ -47,6 +47,12 @@ function useAction() {
     return { busy, error, isLost, run };
 }
 
+/** The places of violations that concern no single row. */
+const WHOLE_MERGE: Record<string, string> = {
+    schema: "The schemas cannot be merged",
+    history: "The merge base is gone",
+};
+
 function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string; isCurrent: boolean }) {
     const { failedChecks, openConflicts, violations } = effect;
     return (
@@ -66,13 +72,21 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                     tone="removed"
                     icon={<CircleX />}
                     title={
-                        violations[0]!.place === "schema"
-                            ? "The schemas cannot be merged"
-                            : `${plural(violations.length, "row")} would break the schema`
+                        WHOLE_MERGE[violations[0]!.place] ??
+                        `${plural(violations.length, "row")} would break the schema`
                     }
                 >
-                    {violations[0]!.place !== "schema" && `${violations[0]!.place}: `}
+                    {!(violations[0]!.place in WHOLE_MERGE) && `${violations[0]!.place}: `}
                     {violations[0]!.problem}
+                </Gate>
+            )}
+            {effect.changedChecks.length > 0 && (
+                <Gate
+                    tone="changed"
+                    icon={<CircleAlert />}
+                    title={`The merge changes ${plural(effect.changedChecks.length, "check")}`}
+                >
+                    {effect.changedChecks.join(", ")}
                 </Gate>
             )}
             {effect.brokenQueries.length > 0 && (
@@ -171,6 +185,7 @@ export function MergeCard({
     const failed = effect.failedChecks.length > 0;
     const blocked =
         !mayMerge ||
+        effect.objection !== undefined ||
         !isCurrent ||
         effect.openConflicts > 0 ||
         effect.violations.length > 0 ||
@@ -178,7 +193,8 @@ export function MergeCard({
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
-            const body = { ifFrom: effect.fromCommit, ifInto: effect.intoCommit, ...(failed ? { reason } : {}) };
+            const seen = { ifFrom: effect.fromCommit, ifInto: effect.intoCommit, ifDecisions: effect.decisions };
+            const body = { ...seen, ...(failed ? { reason } : {}) };
             return requestOnce(`${path}/merge`, body, onLost);
         });
     return (
@@ -189,6 +205,11 @@ export function MergeCard({
             {!mayMerge && (
                 <Gate tone="changed" icon={<CircleAlert />} title={`You may not merge into ${review.into}`}>
                     Your review still helps those who may.
+                </Gate>
+            )}
+            {mayMerge && effect.objection && (
+                <Gate tone="changed" icon={<CircleAlert />} title="Someone else has to merge">
+                    {effect.objection}
                 </Gate>
             )}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
@@ -243,42 +264,16 @@ export function MergeCard({
     );
 }
 
-/** A review whose merge cannot be computed can only be closed. */
-export function NoEffectCard({ graph, review }: { graph: string; review: Review }) {
-    const action = useAction();
-    const branches = useBranches(graph).data?.branches;
-    const isGone = branches !== undefined && !branches.some((each) => each.name === review.from);
+/** A busy node leaves the effect out. */
+export function NoEffectCard({ review }: { review: Review }) {
     return (
         <section className="card merge-card">
             <h2>
                 <GitMerge /> Merge into {review.into}
             </h2>
-            <Gate
-                tone="changed"
-                icon={<CircleAlert />}
-                title={isGone ? `The branch ${review.from} was deleted` : "The node is too busy to compute the merge"}
-            >
-                {isGone ? "There is nothing to merge." : "The page asks again."}
+            <Gate tone="changed" icon={<CircleAlert />} title="The node is too busy to compute the merge">
+                The page asks again.
             </Gate>
-            {isGone && (
-                <div className="merge-actions">
-                    <Button
-                        disabled={action.busy}
-                        onClick={() =>
-                            void action.run((onLost) =>
-                                requestOnce(
-                                    `${reviewPath(graph, review.id)}/close`,
-                                    { reason: `The branch ${review.from} was deleted.` },
-                                    onLost,
-                                ),
-                            )
-                        }
-                    >
-                        Close
-                    </Button>
-                </div>
-            )}
-            {action.error && <Failure error={action.error} />}
         </section>
     );
 }

@@ -99,32 +99,44 @@ function OpenReview({
     schema: Schema;
 }) {
     const [seen, setSeen] = useState(effect);
-    const [decisions, setDecisions] = useState(0);
+    const [pending, setPending] = useState(0);
     const [type, setType] = useState("");
-    const moved = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
-    const version = `${seen.fromCommit} ${seen.intoCommit} ${decisions}`;
+    const committed = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
+    const moved = committed || (pending === 0 && seen.decisions !== effect.decisions);
+    const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.decisions}`;
     const comparisons = useComparisons(graph, review.id, version);
     const conflicts = useConflicts(graph, review.id, version);
     const changes = useChanges(graph, review.id, version, type);
     const branches = useBranches(graph).data?.branches ?? [];
     const may = (branch: string, what: "write" | "merge") =>
         branches.find((each) => each.name === branch)?.may.includes(what) ?? false;
-    const refresh = async () => {
-        setDecisions((before) => before + 1);
+    const reread = async () => {
         await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
+        return client.getQueryData<Review>(["review", graph, review.id])?.effect;
     };
-    const commit = async () => {
-        await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
-        const found = client.getQueryData<Review>(["review", graph, review.id])?.effect;
-        setSeen(found ?? seen);
+    /** The reviewer's own decision is shown at once, with all others. */
+    const deciding = async (store: () => Promise<unknown>) => {
+        setPending((before) => before + 1);
+        const stored = store();
+        void stored
+            .then(reread)
+            .then(
+                (found) => found && setSeen((before) => ({ ...before, decisions: found.decisions })),
+                () => undefined,
+            )
+            .finally(() => setPending((before) => before - 1));
+        await stored;
     };
+    const commit = async () => setSeen((await reread()) ?? seen);
     return (
         <div className="review-body">
             <div className="review-main">
                 <Heading review={review} />
                 {moved && (
                     <p className="moved" role="status">
-                        {seen.intoCommit === effect.intoCommit ? review.from : review.into} has new commits.
+                        {committed
+                            ? `${seen.intoCommit === effect.intoCommit ? review.from : review.into} has new commits.`
+                            : "Someone else has decided about conflicts."}
                         <Button small onClick={() => setSeen(effect)}>
                             <RefreshCw /> Show them
                         </Button>
@@ -144,7 +156,7 @@ function OpenReview({
                         id={review.id}
                         branches={review}
                         schema={schema}
-                        onDecided={() => void refresh()}
+                        deciding={deciding}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
                         total={conflicts.data.pages[0]!.total}
                         more={more(conflicts, "More conflicts")}
@@ -172,7 +184,7 @@ function OpenReview({
                 <MergeCard
                     graph={graph}
                     review={review}
-                    effect={moved ? { ...effect, ...heads(seen) } : effect}
+                    effect={{ ...effect, ...shown(seen) }}
                     isCurrent={!moved}
                     mayMerge={may(review.into, "merge")}
                 />
@@ -186,8 +198,8 @@ function OpenReview({
     );
 }
 
-/** The commits that the reviewer has seen: the merge is refused if others were added. */
-const heads = ({ fromCommit, intoCommit }: ReviewEffect) => ({ fromCommit, intoCommit });
+/** The commits and decisions that the reviewer has seen: the merge is refused if there are others. */
+const shown = ({ fromCommit, intoCommit, decisions }: ReviewEffect) => ({ fromCommit, intoCommit, decisions });
 
 const isOpen = (review: Review): boolean => review.state === "open" || review.state === "returned";
 
@@ -246,7 +258,7 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                             </div>
                             <aside aria-label="Merge">
                                 {isOpen(found) ? (
-                                    <NoEffectCard graph={graph} review={found} />
+                                    <NoEffectCard review={found} />
                                 ) : (
                                     <EndCard graph={graph} review={found} />
                                 )}

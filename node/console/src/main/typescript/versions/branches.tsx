@@ -64,6 +64,22 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
                         {branch.protected ? <LockOpen /> : <Lock />} {branch.protected ? "Unprotect" : "Protect"}
                     </Button>
                 )}
+                {mayProtect && branch.protected && (
+                    <Button
+                        small
+                        title="Whether authors may merge their own reviews"
+                        onClick={() =>
+                            act(() =>
+                                request("PUT", branchPath(graph, name), {
+                                    body: { protected: true, allowSelfMerge: !branch.allowSelfMerge },
+                                    key: newKey(),
+                                }),
+                            )
+                        }
+                    >
+                        {branch.allowSelfMerge ? "Forbid self-merge" : "Allow self-merge"}
+                    </Button>
+                )}
                 {parent && branch.may.includes("write") && (
                     <Button
                         small

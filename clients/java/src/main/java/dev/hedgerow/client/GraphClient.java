@@ -73,9 +73,9 @@ public final class GraphClient {
     }
 
     /** Sets whether only merges of reviews, and administrators, can change a branch. */
-    public History.Branch protectBranch(String name, boolean isProtected) {
+    public History.Branch protectBranch(String name, History.ChangeBranch rules) {
         String path = path("/branches/" + Paths.segment(name));
-        return transport.put(path, new History.ChangeBranch(isProtected), History.Branch.class);
+        return transport.put(path, rules, History.Branch.class);
     }
 
     /** All checks, watched and saved queries of a view, read at one commit. */
@@ -240,6 +240,28 @@ public final class GraphClient {
         return transport.get(path("/reviews/" + Paths.segment(id)), Review.class);
     }
 
+    /** The first changes that the merge of a review would make, with its decisions. */
+    public History.Diff reviewChanges(String id, int limit) {
+        Paths path =
+                Paths.graph(graph, "/reviews/" + Paths.segment(id) + "/changes")
+                        .with("limit", Optional.of(limit));
+        return transport.get(path.toString(), History.Diff.class);
+    }
+
+    /** A page of the conflicts of a review, each with its decision. */
+    public Review.Conflicts reviewConflicts(String id, Optional<String> after) {
+        Paths path =
+                Paths.graph(graph, "/reviews/" + Paths.segment(id) + "/conflicts")
+                        .with("after", after);
+        return transport.get(path.toString(), Review.Conflicts.class);
+    }
+
+    /** Stores decisions about conflicts of a review. */
+    public Review decideReview(String id, Review.DecideReview decisions) {
+        return transport.put(
+                path("/reviews/" + Paths.segment(id) + "/resolutions"), decisions, Review.class);
+    }
+
     /**
      * Closes a review without a merge.
      *
@@ -306,23 +328,33 @@ public final class GraphClient {
         return transport.get(path.toString(), Release.class);
     }
 
-    /** Pins a commit for readers of a branch: the newest one when empty. */
-    public Release promote(String branch, Optional<String> commit) {
-        return release("promote", branch, commit);
+    /** An address of the newest commit of a branch, also while a release hides it from readers. */
+    public String headAddress(String branch) {
+        Release.Freshness freshness = release(branch).freshness();
+        return freshness.head().equals(freshness.visible()) ? branch : freshness.head();
+    }
+
+    /**
+     * Pins a commit for readers of a branch: the newest one when empty. Fails with {@code
+     * check_failed} if a check of the branch fails and there is no reason.
+     */
+    public Release promote(String branch, Optional<String> commit, Optional<String> reason) {
+        return release("promote", branch, commit, reason);
     }
 
     /** Returns readers of a branch to the previous release. */
     public Release rollback(String branch) {
-        return release("rollback", branch, Optional.empty());
+        return release("rollback", branch, Optional.empty(), Optional.empty());
     }
 
     /** Lets readers of a branch follow its newest commit again. */
     public Release follow(String branch) {
-        return release("follow", branch, Optional.empty());
+        return release("follow", branch, Optional.empty(), Optional.empty());
     }
 
-    private Release release(String action, String branch, Optional<String> commit) {
-        var body = new Release.ChangeRelease(action, Optional.of(branch), commit);
+    private Release release(
+            String action, String branch, Optional<String> commit, Optional<String> reason) {
+        var body = new Release.ChangeRelease(action, Optional.of(branch), commit, reason);
         return transport.post(path("/release"), body, null, Release.class);
     }
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Executes queries: waits for admission, resolves the snapshot, runs the plan, and commits the
@@ -153,7 +154,7 @@ final class QueryExecutor {
 
     private Result execute(Call call, WriteAccess access) {
         GraphVersion version = version(call);
-        PreparedQuery query = prepare(call, version);
+        PreparedQuery query = prepare(call, version, each -> prepare(call, each));
         if (query.isUpdate()) {
             return update(call, access);
         }
@@ -205,7 +206,10 @@ final class QueryExecutor {
                     try {
                         parameters = cypher.parameters(text);
                         PreparedQuery query =
-                                cypher.prepare(text, version(call).data(), call.deadline());
+                                prepare(
+                                        call,
+                                        version(call),
+                                        each -> cypher.prepare(text, each.data(), call.deadline()));
                         return new QueryCheck(
                                 query.columns(), parameters, query.isUpdate(), List.of());
                     } catch (HedgerowException e) {
@@ -222,26 +226,33 @@ final class QueryExecutor {
         return query;
     }
 
-    /**
-     * Reads again when the release was replaced meanwhile, because the store may have stopped to
-     * keep it.
-     */
+    /** Plans a query for what readers see, and one that writes for the head, where it runs. */
+    private PreparedQuery prepare(
+            Call call, GraphVersion read, Function<GraphVersion, PreparedQuery> planner) {
+        try {
+            return planner.apply(read);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.CYPHER_INVALID
+                    || call.request().merged().isPresent()
+                    || !(call.at() instanceof ViewAddress.Head(String branch))
+                    || call.graph().branch(branch).schemaVersion() == read.schema().version()) {
+                throw e;
+            }
+            PreparedQuery atHead =
+                    planner.apply(versions.get(call.graph(), call.at(), call.deadline()));
+            if (!atHead.isUpdate()) {
+                throw e;
+            }
+            return atHead;
+        }
+    }
+
     private GraphVersion version(Call call) {
         if (call.request().merged().isPresent()) {
             return merged(call, call.request().merged().get());
         }
-        ViewAddress address = released(call.graph(), call.at());
-        while (true) {
-            try {
-                return versions.get(call.graph(), address, call.deadline());
-            } catch (HedgerowException e) {
-                ViewAddress next = released(call.graph(), call.at());
-                if (e.failure() != Failure.HISTORY_GONE || next.equals(address)) {
-                    throw e;
-                }
-                address = next;
-            }
-        }
+        return releases.read(
+                call.graph(), call.at(), at -> versions.get(call.graph(), at, call.deadline()));
     }
 
     private GraphVersion merged(Call call, String from) {
@@ -260,14 +271,6 @@ final class QueryExecutor {
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "A merge changes a branch, and '%s' is none.".formatted(call.at()));
-    }
-
-    private ViewAddress released(Graph graph, ViewAddress at) {
-        return at instanceof ViewAddress.Head(String branch)
-                ? releases.find(graph, branch)
-                        .<ViewAddress>map(release -> release.version().view())
-                        .orElse(at)
-                : at;
     }
 
     private static void requireCommit(GraphVersion version, Optional<CommitTimestamp> wanted) {
@@ -419,15 +422,16 @@ final class QueryExecutor {
                 call.deadline(),
                 _ -> {
                     GraphVersion version = version(call);
+                    PreparedQuery query = prepare(call, version, each -> prepare(call, each));
+                    if (query.isUpdate()) {
+                        return Optional.empty();
+                    }
                     requireCommit(version, request.minCommit());
-                    PreparedQuery query = prepare(call, version);
-                    return query.isUpdate()
-                            ? Optional.empty()
-                            : Optional.of(
-                                    new QueryStream(
-                                            version,
-                                            query.columns(),
-                                            page -> stream(call, query, version, page)));
+                    return Optional.of(
+                            new QueryStream(
+                                    version,
+                                    query.columns(),
+                                    page -> stream(call, query, version, page)));
                 });
     }
 

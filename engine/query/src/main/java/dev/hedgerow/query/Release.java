@@ -20,8 +20,13 @@ public record Release(
      * @param commit the newest commit that it contains
      * @param view where it is read; the store keeps it readable. Its timestamp can be later than
      *     the commit
+     * @param reason why it was released although a check fails; empty if none does
      */
-    public record Version(CommitTimestamp commit, ViewAddress.AtTimestamp view) {}
+    public record Version(CommitTimestamp commit, ViewAddress.AtTimestamp view, String reason) {
+        public Version because(String text) {
+            return new Version(commit, view, text);
+        }
+    }
 
     public CommitTimestamp commit() {
         return version.commit();

@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -22,6 +23,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Pinned releases. Without one, readers of a branch see its newest commit.
@@ -50,6 +53,40 @@ public final class Releases {
         }
     }
 
+    /** Where readers of an address read: at the release of a branch that has one. */
+    private ViewAddress resolve(Graph graph, ViewAddress at) {
+        return at instanceof ViewAddress.Head(String branch)
+                ? find(graph, branch)
+                        .<ViewAddress>map(release -> release.version().view())
+                        .orElse(at)
+                : at;
+    }
+
+    /**
+     * Reads what readers of an address see. It reads again if the release was replaced meanwhile,
+     * because the store may no longer keep it.
+     */
+    public <T> T read(Graph graph, ViewAddress at, Function<ViewAddress, T> reader) {
+        ViewAddress address = resolve(graph, at);
+        while (true) {
+            try {
+                return reader.apply(address);
+            } catch (HedgerowException e) {
+                ViewAddress next =
+                        e.failure() == Failure.HISTORY_GONE ? resolve(graph, at) : address;
+                if (next.equals(address)) {
+                    throw e;
+                }
+                address = next;
+            }
+        }
+    }
+
+    /** Opens the view that readers of an address see. */
+    public GraphView view(Graph graph, ViewAddress at) {
+        return read(graph, at, graph::view);
+    }
+
     /** A release of a deleted branch is not one of a new branch with the same name. */
     private static Optional<Release> find(Reader reader, Graph graph, String branch) {
         return reader.get(QueryKeys.release(graph.id(), branch))
@@ -74,15 +111,16 @@ public final class Releases {
                             version(fields, 3),
                             fields.string(1),
                             Instant.ofEpochMilli(fields.number(2)),
-                            fields.size() == 6
+                            fields.size() == 7
                                     ? Optional.empty()
-                                    : Optional.of(version(fields, 6)));
+                                    : Optional.of(version(fields, 7)));
         }
 
         private static Release.Version version(Tuple fields, int from) {
             return new Release.Version(
                     fields.stamp(from),
-                    new ViewAddress.AtTimestamp(fields.string(from + 1), fields.stamp(from + 2)));
+                    new ViewAddress.AtTimestamp(fields.string(from + 1), fields.stamp(from + 2)),
+                    fields.string(from + 3));
         }
 
         static Tuple row(Branch branch, Release release) {
@@ -99,7 +137,11 @@ public final class Releases {
 
         private static void add(List<Object> fields, Release.Version version) {
             fields.addAll(
-                    List.of(version.commit(), version.view().branch(), version.view().timestamp()));
+                    List.of(
+                            version.commit(),
+                            version.view().branch(),
+                            version.view().timestamp(),
+                            version.reason()));
         }
     }
 
@@ -113,14 +155,21 @@ public final class Releases {
     public Release.Version prepare(
             Graph graph, String branch, Optional<CommitTimestamp> commit, Deadline deadline) {
         commit.ifPresent(wanted -> requireOnBranch(graph, branch, wanted));
-        ViewAddress address =
-                commit.<ViewAddress>map(ViewAddress.AtCommit::new)
+        ViewAddress readable =
+                find(graph, branch).stream()
+                        .flatMap(release ->
+                                Stream.concat(
+                                        Stream.of(release.version()), release.previous().stream()))
+                        .filter(version -> commit.equals(Optional.of(version.commit())))
+                        .<ViewAddress>map(Release.Version::view)
+                        .findFirst()
                         .orElseGet(() -> new ViewAddress.Head(branch));
         ViewAddress.AtTimestamp view;
-        try (GraphView open = graph.view(address)) {
+        try (GraphView open =
+                commit.isPresent() ? graph.view(readable, commit.get()) : graph.view(readable)) {
             view = open.address();
         }
-        return new Release.Version(read(graph, view, deadline).commit(), view);
+        return new Release.Version(verified(graph, view, deadline).commit(), view, "");
     }
 
     /**
@@ -164,9 +213,9 @@ public final class Releases {
      *
      * @throws HedgerowException CORRUPT when they differ; those of {@link GraphVersions#get}
      */
-    GraphVersion read(Graph graph, ViewAddress at, Deadline deadline) {
+    GraphVersion verified(Graph graph, ViewAddress at, Deadline deadline) {
         GraphVersion version = versions.get(graph, at, deadline);
-        try (GraphView view = graph.view(new ViewAddress.AtCommit(version.commit()))) {
+        try (GraphView view = graph.view(at, version.commit())) {
             long stored = 0;
             for (NodeType type : view.schema().nodes()) {
                 stored += view.count(type);
@@ -189,7 +238,11 @@ public final class Releases {
         GraphId graph = open.id();
         String name = release.branch();
         tx.put(QueryKeys.release(graph, name), Stored.row(open.branch(name), release));
-        tx.protect(QueryKeys.kept(graph, name, "release"), release.version().view().timestamp());
+        // a timestamp beyond the retention must have its new name before it loses the old one, and
+        // a rollback swaps both
+        Key moving = QueryKeys.kept(graph, name, "moving");
+        CommitTimestamp released = release.version().view().timestamp();
+        tx.protect(moving, released);
         release.previous()
                 .ifPresentOrElse(
                         previous ->
@@ -197,6 +250,8 @@ public final class Releases {
                                         QueryKeys.kept(graph, name, "previous"),
                                         previous.view().timestamp()),
                         () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
+        tx.protect(QueryKeys.kept(graph, name, "release"), released);
+        tx.unprotect(moving);
         return release;
     }
 

@@ -66,7 +66,8 @@ final class Warm implements OperationType<Warm.Request> {
                         Result.class,
                         () -> {
                             GraphVersion version =
-                                    releases.read(graph, ViewAddress.MAIN, clock.deadline(TIMEOUT));
+                                    releases.verified(
+                                            graph, ViewAddress.MAIN, clock.deadline(TIMEOUT));
                             return new Result(
                                     version.commit().toString(), version.count(), version.bytes());
                         });

@@ -137,8 +137,7 @@ class ReleasesTest {
     @Test
     void branchIsReleasedWithCommitsThatItInheritedAndNoOthers() {
         CommitTimestamp first = fixture.mark(MAIN, 1);
-        fixture.graph.createBranch(
-                new CreateBranch("dev", ViewAddress.MAIN, "ann", Optional.empty()));
+        fixture.graph.createBranch(CreateBranch.of("dev", "ann"));
         CommitTimestamp later = fixture.mark(MAIN, 2);
         fixture.mark("dev", 3);
 
@@ -151,7 +150,7 @@ class ReleasesTest {
     @Test
     void releaseEndsWithItsBranch() {
         fixture.mark(MAIN, 1);
-        var dev = new CreateBranch("dev", ViewAddress.MAIN, "ann", Optional.empty());
+        var dev = CreateBranch.of("dev", "ann");
         fixture.graph.createBranch(dev);
         fixture.promote("dev", Optional.empty());
         fixture.graph.deleteBranch("dev");

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param created the commit that created it, whose time is the time of creation
  * @param actor who created it
  * @param schemaVersion the version of the schema that its rows follow
- * @param isProtected whether only merges of reviews change it; the callers of this module see to it
+ * @param rules who may change it; the callers of this module enforce them
  */
 public record Branch(
         String name,
@@ -21,7 +21,7 @@ public record Branch(
         CommitTimestamp created,
         String actor,
         int schemaVersion,
-        boolean isProtected) {
+        Rules rules) {
     /** The default branch, which every graph has. */
     public static final String MAIN = "main";
 
@@ -34,5 +34,18 @@ public record Branch(
     public record Quota(int graph, int actor) {
         /** No limit. */
         public static final Quota NONE = new Quota(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Who may change a branch.
+     *
+     * @param isProtected whether only merges of reviews change it
+     * @param allowsSelfMerge whether authors may merge their own reviews although it is protected
+     * @param isPrivate whether it belongs to its creator among the tokens that share a branch
+     *     prefix
+     */
+    public record Rules(boolean isProtected, boolean allowsSelfMerge, boolean isPrivate) {
+        /** Every writer may change the branch. */
+        public static final Rules NONE = new Rules(false, false, false);
     }
 }

@@ -8,13 +8,17 @@ import java.util.Optional;
  * @param from the view at which it starts
  */
 public record CreateBranch(
-        String name, ViewAddress from, String actor, Optional<IdempotencyKey> idempotencyKey) {
+        String name,
+        ViewAddress from,
+        String actor,
+        Branch.Rules rules,
+        Optional<IdempotencyKey> idempotencyKey) {
     /** A branch that starts at the head of main. */
     public static CreateBranch of(String name, String actor) {
-        return new CreateBranch(name, ViewAddress.MAIN, actor, Optional.empty());
+        return new CreateBranch(name, ViewAddress.MAIN, actor, Branch.Rules.NONE, Optional.empty());
     }
 
     public CreateBranch from(ViewAddress moment) {
-        return new CreateBranch(name, moment, actor, idempotencyKey);
+        return new CreateBranch(name, moment, actor, rules, idempotencyKey);
     }
 }

@@ -20,8 +20,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaPlan;
-import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -96,8 +96,9 @@ public final class Graph {
 
     /**
      * Migrates a branch to another schema, as one small commit of the caller's transaction. The
-     * caller then calls {@link #fillIndexes} and {@link #dropIndexEntries}. If another branch has
-     * this schema already, the branch gets the same version.
+     * caller then calls {@link #fillIndexes} and {@link #dropIndexEntries}. A type or property that
+     * another branch has added in the same way gets the same number, so that the branches can be
+     * merged.
      *
      * @param ifVersion the branch must follow this version
      * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID with every reason why the
@@ -215,14 +216,40 @@ public final class Graph {
         return branches.find(name);
     }
 
-    /** Sets whether only merges of reviews change a branch. */
-    public void protect(Transaction tx, String name, boolean protect) {
-        branches.protect(tx, name, protect);
+    /** The branch with this name at the reader's timestamp. */
+    public Optional<Branch> findBranch(Reader reader, String name) {
+        return BranchRecord.find(reader, id(), name).map(BranchRecord::branch);
+    }
+
+    /** The branch with this name. */
+    public Optional<Branch> findBranch(String name) {
+        try (var now = graphContext.store().snapshot()) {
+            return findBranch(now, name);
+        }
+    }
+
+    /**
+     * Sets whether only merges of reviews change a branch.
+     *
+     * @param selfMerge whether authors may merge their own reviews into it
+     */
+    public void protect(Transaction tx, String name, boolean protect, boolean selfMerge) {
+        branches.protect(tx, name, protect, selfMerge);
     }
 
     /** Whether a branch exists and is protected. */
     public boolean isProtected(String name) {
-        return branches.isProtected(name);
+        return findBranch(name).filter(branch -> branch.rules().isProtected()).isPresent();
+    }
+
+    /** Whether any branch is protected at the reader's timestamp. */
+    public boolean hasProtectedBranch(Reader reader) {
+        return branches.anyProtected(reader);
+    }
+
+    /** Whether the actor has made a commit that a branch contains and another one does not. */
+    public boolean hasMissingCommitBy(String actor, String in, String of) {
+        return MissingCommits.anyBy(graphContext, in, of, actor);
     }
 
     /**
@@ -234,13 +261,20 @@ public final class Graph {
     }
 
     /**
-     * Deletes a branch with its commits.
+     * Deletes a branch. Later merges of other branches have the same result as without the
+     * deletion.
      *
      * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE for main and for the parent of
      *     other branches
      */
     public void deleteBranch(String name) {
-        branches.delete(name);
+        graphContext
+                .store()
+                .transact(tx -> {
+                    branches.delete(tx, name);
+                    return name;
+                });
+        branches.purgeDeletedBranches();
     }
 
     /**
@@ -248,7 +282,7 @@ public final class Graph {
      * #purgeDeletedBranches}.
      */
     public void deleteBranch(Transaction tx, String name) {
-        var _ = branches.delete(tx, name);
+        branches.delete(tx, name);
     }
 
     /** Removes the remaining rows of deleted branches. */
@@ -276,16 +310,6 @@ public final class Graph {
         return merger.preview(request, into);
     }
 
-    /**
-     * The schema changes that the merge would make in {@code into}.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; WRONG_STATE if the schemas
-     *     cannot be merged
-     */
-    public List<SchemaStep> previewSchemaMerge(String from, String into) {
-        return merger.previewSchema(from, into);
-    }
-
     /** The same as {@link #merge(MergeRequest, MergeRequest.Progress)} without progress reports. */
     public MergeOutcome merge(MergeRequest request) {
         return merger.merge(request, _ -> {});
@@ -295,9 +319,9 @@ public final class Graph {
      * Merges the new commits of one branch into another, as one commit. If the changes do not fit
      * into one transaction, other writers of the target branch get LOCKED meanwhile.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; WRONG_STATE if the schemas
-     *     cannot be merged; LOCKED while a load or another large merge is written; TOKEN_REUSED;
-     *     TRANSACTION_CONFLICT
+     * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; HISTORY_GONE if the merge
+     *     base is; WRONG_STATE if the schemas cannot be merged; LOCKED while a load or another
+     *     large merge is written; TOKEN_REUSED; TRANSACTION_CONFLICT
      */
     public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {
         return merger.merge(request, progress);
@@ -335,6 +359,19 @@ public final class Graph {
             open.close();
             throw e;
         }
+    }
+
+    /**
+     * Opens a view of a commit, through the address if that still shows it. A branch or release
+     * keeps its commit readable beyond the retention, but only at its own address.
+     */
+    public GraphView view(ViewAddress address, CommitTimestamp commit) {
+        GraphView view = view(address);
+        if (view.commit().equals(commit)) {
+            return view;
+        }
+        view.close();
+        return view(new ViewAddress.AtCommit(commit));
     }
 
     /** The newest commit of a branch, including inherited commits. */

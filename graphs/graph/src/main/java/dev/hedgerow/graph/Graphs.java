@@ -106,7 +106,7 @@ public final class Graphs {
                         request.actor(),
                         CommitTimestamp.ZERO,
                         List.of(),
-                        false);
+                        Branch.Rules.NONE);
         tx.putVersionstamped(
                 GraphKeys.GRAPH, GraphKeys.branchTuple(id, Branch.MAIN), main.value(true));
         var head =

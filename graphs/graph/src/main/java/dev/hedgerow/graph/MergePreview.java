@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
  * @param from the head of the merged branch
  * @param into the head of the target branch
  * @param schema that the target branch would have; a new version if both changed it
+ * @param schemaSteps how that differs from its present schema, by the numbers of types and
+ *     properties
  * @param counts the changes without a conflict
  * @param changes a page of these changes
  * @param next the position of the next page of changes; empty on the last one
@@ -23,6 +26,7 @@ public record MergePreview(
         CommitTimestamp from,
         CommitTimestamp into,
         Schema schema,
+        List<SchemaStep> schemaSteps,
         Counts counts,
         List<Change> changes,
         Optional<String> next,
@@ -47,6 +51,7 @@ public record MergePreview(
     }
 
     public MergePreview {
+        schemaSteps = List.copyOf(schemaSteps);
         changes = List.copyOf(changes);
         conflicts = List.copyOf(conflicts);
         violations = List.copyOf(violations);

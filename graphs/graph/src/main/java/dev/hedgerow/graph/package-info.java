@@ -34,9 +34,10 @@
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (ancestor's number, its name, up to which stamp …),
- *                                            whether it is protected
+ *                                            whether it is protected, allows self-merges, is private
  * graph 'bc'                                 number of the next branch
- * graph 'bd' branch                          name of a deleted branch whose rows may remain
+ * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
+ * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
  * graph 't'                                  home of idempotency keys
  * graph branch 'n' type key…                 node: byte 01, then the row's tuple
  * graph branch 'e' type (from) (to) key…     edge: the same
@@ -51,6 +52,7 @@
  * graph branch 'k' stamp chunk               changed keys of a large commit, or of a load
  * graph branch 'm' branch                    up to which stamp this one has that branch's commits by
  *                                            merges, also through others; the commit of the merge
+ * graph branch 's' branch                    empty: that branch is a fork of this one, or has merged it
  * </pre>
  *
  * <p>In a branch with ancestors, an empty value is a tombstone, which hides the row below. Every

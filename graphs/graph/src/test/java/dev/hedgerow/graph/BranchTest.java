@@ -118,7 +118,9 @@ class BranchTest {
     void branchIsMadeOnceAndItsNameIsChecked(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             var key = new IdempotencyKey("b", Environment.system().clock().instant());
-            var request = new CreateBranch("dev", ViewAddress.MAIN, "ann", Optional.of(key));
+            var request =
+                    new CreateBranch(
+                            "dev", ViewAddress.MAIN, "ann", Branch.Rules.NONE, Optional.of(key));
             Branch made = test.graph.createBranch(request);
 
             assertThat(test.graph.createBranch(request)).isEqualTo(made);

@@ -110,7 +110,11 @@ class MergeTest {
 
             assertThat(test.state(Branch.MAIN).keySet())
                     .containsExactlyInAnyOrder(
-                            "Person[ann]", "Person[bob]", "Person[cid]", "Knows[ann]->[cid]");
+                            "Person[ann]",
+                            "Person[bob]",
+                            "Person[cid]",
+                            "Knows[ann]->[bob]",
+                            "Knows[ann]->[cid]");
         }
     }
 

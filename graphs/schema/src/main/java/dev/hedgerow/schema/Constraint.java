@@ -18,6 +18,16 @@ public sealed interface Constraint {
     /** The number of the rule. It never changes, and the type never uses it again. */
     int number();
 
+    /** The numbers of the properties that it is about. */
+    default List<Integer> properties() {
+        return switch (this) {
+            case Unique unique -> unique.columns().properties();
+            case Index index -> index.columns().properties();
+            case Range range -> List.of(range.property());
+            case Check check -> List.of(check.property());
+        };
+    }
+
     /** The same rule with another number. */
     default Constraint numbered(int number) {
         return switch (this) {

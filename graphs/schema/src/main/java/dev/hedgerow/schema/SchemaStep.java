@@ -11,7 +11,7 @@ public sealed interface SchemaStep {
 
     default Kind kind() {
         return switch (this) {
-            case AddType _, AddProperty _, AddIndex _ -> Kind.ADD;
+            case AddType _, AddProperty _, AddIndex _, AddRule _ -> Kind.ADD;
             case DropType _, DropProperty _, DropConstraint _ -> Kind.REMOVE;
             default -> Kind.CHANGE;
         };
@@ -40,7 +40,7 @@ public sealed interface SchemaStep {
             case DropConstraint _ -> "Commits no longer check it.";
             case RelaxConstraint _, RelaxCardinality _ -> "All existing rows obey it.";
             case ChangeNotes _ -> "Existing rows and queries stay as they are.";
-            case TakeSchema _ -> "Compare the schemas of both branches before the merge.";
+            case AddRule _ -> "Commits check it. No existing row has a value for it.";
         };
     }
 
@@ -172,11 +172,15 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Takes the schema of another branch, which alone explains how it came about. */
-    record TakeSchema(String branch) implements SchemaStep {
+    /**
+     * Adds a rule for a new property.
+     *
+     * @param words the rule as text
+     */
+    record AddRule(EntityType type, Constraint constraint, String words) implements SchemaStep {
         @Override
         public String toString() {
-            return "take the schema of '%s'".formatted(branch);
+            return "add " + words;
         }
     }
 

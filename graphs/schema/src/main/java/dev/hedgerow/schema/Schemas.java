@@ -71,9 +71,18 @@ public final class Schemas {
     /**
      * {@link #evolve(Schema, Schema)} for a branch of a graph.
      *
-     * @param versions every schema of the graph; their numbers are not used again
+     * @param versions every schema of the graph, oldest first. A new part gets the number of an
+     *     equal part of theirs, or an unused one.
      */
     public static SchemaPlan evolve(Schema current, Schema requested, List<Schema> versions) {
         return SchemaDiff.plan(current, requested, versions, SchemaPlan.Drops.REFUSED);
+    }
+
+    /**
+     * The steps between two versions of one graph's schema. Parts are matched by number, so the
+     * steps include renames that the texts of the two versions do not show.
+     */
+    public static List<SchemaStep> compare(Schema before, Schema after) {
+        return SchemaDiff.compare(before, after);
     }
 }

@@ -23,6 +23,8 @@ public final class History {
      * @param parent the parent branch
      * @param forkedAt the commit of the parent at which the branch starts
      * @param isProtected whether only merges of reviews change it
+     * @param allowSelfMerge whether authors may merge their own reviews although it is protected
+     * @param owner among tokens with a branch prefix, the only one that may change it
      * @param ahead the number of commits that the parent does not contain, at most 1,000
      * @param behind the number of commits of the parent that the branch does not contain, at most
      *     1,000
@@ -37,6 +39,8 @@ public final class History {
             Optional<Instant> createdAt,
             Optional<String> forkedAt,
             @JsonProperty("protected") boolean isProtected,
+            boolean allowSelfMerge,
+            Optional<String> owner,
             int ahead,
             int behind,
             Optional<Commit> last,
@@ -239,8 +243,14 @@ public final class History {
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
             Optional<String> from) {}
 
-    /** A request to change a branch. */
-    public record ChangeBranch(@JsonProperty("protected") boolean isProtected) {}
+    /**
+     * A request to change a branch.
+     *
+     * @param allowSelfMerge whether authors may merge their own reviews into the protected branch
+     */
+    public record ChangeBranch(
+            @JsonProperty("protected") boolean isProtected,
+            @Constraint(byDefault = "false") Optional<Boolean> allowSelfMerge) {}
 
     /**
      * A request to restore a branch.

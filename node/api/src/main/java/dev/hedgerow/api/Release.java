@@ -18,9 +18,15 @@ public record Release(
      *
      * @param actor who promoted it
      * @param previous the commit that a rollback returns to
+     * @param reason why it was promoted although a check fails
      */
     @SchemaName("PinnedRelease")
-    public record Pinned(String commit, String actor, Instant since, Optional<String> previous) {}
+    public record Pinned(
+            String commit,
+            String actor,
+            Instant since,
+            Optional<String> previous,
+            Optional<String> reason) {}
 
     /**
      * The materialization lock of a graph. Only its holder changes releases.
@@ -72,9 +78,12 @@ public record Release(
      * @param action {@code promote}, {@code rollback} or {@code follow}
      * @param branch {@code main} when absent
      * @param commit for {@code promote}; the newest one when absent
+     * @param reason why the commit is promoted although a check fails; needs the right to
+     *     administer
      */
     public record ChangeRelease(
             @Constraint(oneOf = {"promote", "rollback", "follow"}) String action,
             Optional<String> branch,
-            Optional<String> commit) {}
+            Optional<String> commit,
+            @Constraint(max = 1000) Optional<String> reason) {}
 }

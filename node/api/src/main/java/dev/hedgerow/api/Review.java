@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
  * @param returned the last time that a reviewer gave it back to its author
  * @param effect what the merge would do now, with the stored decisions. Absent if the review has
- *     ended or a branch was deleted, while the node is too busy, and for the last reviews of a list
- *     that takes long.
+ *     ended, while the node is too busy, and for the last reviews of a list that takes long.
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge
@@ -54,10 +53,14 @@ public record Review(
      *
      * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
      * @param intoCommit the head of {@code into}; send it as {@code ifInto}
+     * @param decisions a digest of the stored decisions, empty without any; send it as {@code
+     *     ifDecisions}
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
+     * @param changedChecks checks that the merge adds, alters or removes
+     * @param objection why the protection of {@code into} does not let the caller merge
      * @param schema how the merge changes the schema
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
      *     merge
@@ -66,10 +69,13 @@ public record Review(
     public record Effect(
             String fromCommit,
             String intoCommit,
+            String decisions,
             Map<String, Counts> counts,
             long openConflicts,
             List<Violation> violations,
             List<String> failedChecks,
+            List<String> changedChecks,
+            Optional<String> objection,
             List<SchemaChange> schema,
             List<String> brokenQueries) {}
 
@@ -157,14 +163,18 @@ public record Review(
     /**
      * A request to merge the branch of a review.
      *
-     * @param ifFrom the merge is refused if {@code from} has another head
+     * @param ifFrom the merge is refused if {@code from} has another head. Default: the commit of
+     *     the review. Required once the review has been updated with other commits.
      * @param ifInto the merge is refused if {@code into} has another head
+     * @param ifDecisions the merge is refused if the decisions have another digest. Required if
+     *     someone else has made one of them.
      * @param message default: title and message of the review
      * @param reason why the branch is merged although a check fails
      */
     public record MergeReview(
             Optional<String> ifFrom,
             Optional<String> ifInto,
+            Optional<String> ifDecisions,
             @Constraint(max = 2000) Optional<String> message,
             @Constraint(max = 1000) Optional<String> reason) {}
 }

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -16,6 +17,7 @@ import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,9 +54,12 @@ public final class BranchUseCases {
             String name,
             ViewAddress from,
             Optional<String> key) {
-        Graph open = authorizer.branch(principal, "create a branch", graph, name);
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a branch", graph);
+        authorizer.checkBranch(principal, "create a branch", name);
+        var rules = new Branch.Rules(false, false, principal.scope().branches().isPresent());
         Optional<IdempotencyKey> once = idempotency(principal, key);
-        return open.createBranch(new CreateBranch(name, from, principal.actor(), once), quota);
+        return open.createBranch(
+                new CreateBranch(name, from, principal.actor(), rules, once), quota);
     }
 
     /** The branches after the given one, ordered by name. */
@@ -84,9 +89,7 @@ public final class BranchUseCases {
 
     public BranchDetails details(Principal principal, String graph, Branch branch) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
-        boolean mayMerge =
-                principal.right().includes(AccessLevel.WRITE)
-                        && principal.scope().includesBranch(branch.name());
+        boolean mayMerge = Authorizer.mayWrite(principal, branch);
         return new BranchDetails(
                 branch,
                 open.head(branch.name()),
@@ -100,35 +103,59 @@ public final class BranchUseCases {
     /**
      * Sets whether only merges of reviews change a branch.
      *
+     * @param selfMerge whether authors may merge their own reviews into it
      * @throws HedgerowException FORBIDDEN without the right to administer
      */
     public BranchDetails protect(
-            Principal principal, String graph, String name, boolean protect, Optional<String> key) {
+            Principal principal,
+            String graph,
+            String name,
+            boolean protect,
+            boolean selfMerge,
+            Optional<String> key) {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "protect a branch", graph);
-        authorizer.checkBranch(principal, "protect a branch", name);
+        var _ = authorizer.branch(principal, "protect a branch", graph, name);
+        if (selfMerge && !protect) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "'allowSelfMerge' is an exception from the protection of a branch: protect '%s' too"
+                            .formatted(name));
+        }
         var _ =
                 idempotentExecutor.execute(
                         principal,
                         key,
-                        "protect %s %s %s".formatted(open.id(), name, protect),
+                        "protect %s %s %s %s".formatted(open.id(), name, protect, selfMerge),
                         tx -> {
-                            open.protect(tx, name, protect);
+                            open.protect(tx, name, protect, selfMerge);
                             return name;
                         });
         return details(principal, graph, open.branch(name));
     }
 
+    /** Deletes a branch, and closes the reviews from and into it. */
     public DeletedBranch delete(
             Principal principal, String graph, String name, Optional<String> key) {
-        Graph open = authorizer.commit(principal, "delete a branch", graph, name);
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "delete a branch", graph);
+        Instant now = serviceDependencies.environment().clock().instant();
+        var end =
+                new ReviewUseCases.End(
+                        principal.actor(),
+                        now,
+                        Optional.empty(),
+                        "The branch %s was deleted.".formatted(name));
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor.execute(
                         principal,
                         key,
                         "delete branch %s %s".formatted(open.id(), name),
                         tx -> {
+                            var _ =
+                                    authorizer.commit(
+                                            principal, "delete a branch", open.id().value(), name);
                             String head = open.head(name).toString();
                             open.deleteBranch(tx, name);
+                            ReviewStore.closeAll(tx, open.id(), name, end);
                             return head;
                         });
         serviceDependencies.queries().drop(open.id(), name);

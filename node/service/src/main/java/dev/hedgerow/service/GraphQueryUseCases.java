@@ -255,20 +255,28 @@ public final class GraphQueryUseCases {
     public ComparisonPlan plan(Principal principal, String graph, ComparisonRequest request) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "compare", graph);
         Duration timeout = QueryRequest.Limits.INTERACTIVE.timeout();
-        Comparison.Versions versions =
-                switch (request.to()) {
-                    case Target.OfView(ViewAddress view) ->
-                            queries.versions(
-                                    open, request.from().orElse(ViewAddress.MAIN), view, timeout);
-                    case Target.OfMerge(MergeRequest merge) ->
-                            queries.versions(open, before(request, merge), merge, timeout);
-                    case Target.OfReview(String id) -> {
-                        var review = ReviewUseCases.requireOpen(reviews.find(open, id));
-                        MergeRequest merge = reviews.merge(open, review);
-                        yield queries.versions(open, before(request, merge), merge, timeout);
-                    }
-                };
-        return new ComparisonPlan(open, versions, selected(open, versions, request));
+        ViewAddress address;
+        Comparison.Versions versions;
+        if (request.to() instanceof Target.OfView(ViewAddress view)) {
+            address = request.from().orElse(ViewAddress.MAIN);
+            versions = queries.versions(open, address, view, timeout);
+        } else {
+            MergeRequest merge = merge(open, request.to());
+            address = new ViewAddress.Head(merge.into());
+            versions = queries.versions(open, before(request, merge), merge, timeout);
+        }
+        return new ComparisonPlan(open, versions, selected(open, address, versions, request));
+    }
+
+    private MergeRequest merge(Graph graph, Target target) {
+        return switch (target) {
+            case Target.OfMerge(MergeRequest merge) -> merge;
+            case Target.OfReview(String id) -> {
+                var review = ReviewUseCases.requireOpen(reviews.find(graph, id));
+                yield ReviewUseCases.merge(review, reviews.decisions(graph, review));
+            }
+            case Target.OfView _ -> throw new IllegalArgumentException("a view is no merge");
+        };
     }
 
     /** The target branch is read once, also if the request names it. */
@@ -277,13 +285,16 @@ public final class GraphQueryUseCases {
     }
 
     private static List<SavedQuery> selected(
-            Graph graph, Comparison.Versions versions, ComparisonRequest request) {
+            Graph graph,
+            ViewAddress address,
+            Comparison.Versions versions,
+            ComparisonRequest request) {
         if (request.text().isPresent()) {
             return List.of(request.text().get());
         }
         CommitTimestamp commit =
                 versions.merge().map(MergePreview::into).orElse(versions.fromCommit());
-        List<SavedQuery> all = GraphQueries.all(graph, commit);
+        List<SavedQuery> all = GraphQueries.all(graph, address, commit);
         if (request.names().isEmpty()) {
             return all.stream()
                     .filter(query -> query.kind() != Kind.SAVED)

@@ -19,8 +19,10 @@ import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
+import dev.hedgerow.query.Releases;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
@@ -67,7 +69,8 @@ public final class GraphUseCases {
      * The current state of a graph.
      *
      * @param head of main
-     * @param counts entities by the name of their type, in the order of the schema
+     * @param counts the entities that readers see, by the name of their type, in the order of the
+     *     schema
      */
     public record Summary(
             CatalogEntry entry,
@@ -228,7 +231,8 @@ public final class GraphUseCases {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             head = view.commit();
             version = view.schema().version();
-            counts = counts(view);
+            counts =
+                    counts(serviceDependencies.queries().releases(), graph, ViewAddress.MAIN, view);
         }
         Optional<Operation> last =
                 serviceDependencies.operations().latest(Target.shared("graph", graph.id().value()));
@@ -241,13 +245,31 @@ public final class GraphUseCases {
                 last);
     }
 
-    /** The number of nodes or edges of each type, in the order of the schema. */
-    static Map<String, Long> counts(GraphView view) {
+    /**
+     * The number of nodes or edges that readers of an address see, for each type of its view, in
+     * the order of the schema.
+     */
+    static Map<String, Long> counts(
+            Releases releases, Graph graph, ViewAddress at, GraphView view) {
+        return releases.read(
+                graph,
+                at,
+                address -> {
+                    if (address.equals(at)) {
+                        return counts(view.schema(), view);
+                    }
+                    try (GraphView released = graph.view(address)) {
+                        return counts(view.schema(), released);
+                    }
+                });
+    }
+
+    private static Map<String, Long> counts(Schema schema, GraphView view) {
         var counts = new LinkedHashMap<String, Long>();
-        for (NodeType type : view.schema().nodes()) {
+        for (NodeType type : schema.nodes()) {
             counts.put(type.name(), view.count(type));
         }
-        for (EdgeType type : view.schema().edges()) {
+        for (EdgeType type : schema.edges()) {
             counts.put(type.name(), view.count(type));
         }
         return counts;
@@ -308,7 +330,10 @@ public final class GraphUseCases {
                         tx, removeGraph, new RemoveGraph.Request(id.value(), entry.name()), origin);
     }
 
-    /** Renames a graph. Its id, its history and its placement stay. */
+    /**
+     * Renames a graph. Its id, its history and its placement stay. With a protected branch, this
+     * needs the right to administer, because another graph can then take the name.
+     */
     public Summary rename(Principal principal, String graph, String name, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "rename a graph");
         IdempotentExecutor.IdempotentResult idempotentResult =
@@ -326,6 +351,12 @@ public final class GraphUseCases {
                                                     "rename a graph",
                                                     graph)
                                             .id();
+                            if (serviceDependencies.graphs().open(id).hasProtectedBranch(tx)) {
+                                authorizer.check(
+                                        principal,
+                                        AccessLevel.ADMINISTER,
+                                        "rename a graph with a protected branch");
+                            }
                             return serviceDependencies.graphs().rename(tx, id, name).id().value();
                         });
         return summary(serviceDependencies.graphs().open(new GraphId(idempotentResult.text())));

@@ -12,20 +12,22 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.review.Checks;
+import dev.hedgerow.service.review.MergeRules;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Previews and executes merges of branches, also those that reviews ask for, and undoes them. */
 public final class MergeUseCases {
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
-
-    private static final int REASON_MAX = 1_000;
 
     /** A condition that no branch satisfies. */
     private static final MergeRequest.Heads NEVER =
@@ -35,12 +37,15 @@ public final class MergeUseCases {
     private final Authorizer authorizer;
     private final ReviewUseCases reviews;
     private final BranchUseCases branches;
+    private final Checks checks;
 
     MergeUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             ReviewUseCases reviews,
-            BranchUseCases branches) {
+            BranchUseCases branches,
+            Checks checks) {
+        this.checks = checks;
         this.reviews = reviews;
         this.branches = branches;
         this.serviceDependencies = serviceDependencies;
@@ -74,6 +79,7 @@ public final class MergeUseCases {
      * @param conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks the names of checks that have rows on the result, or cannot run on it
+     * @param changedChecks the names of checks that the merge adds, alters or removes
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
      */
@@ -84,11 +90,13 @@ public final class MergeUseCases {
             long conflicts,
             List<Violation> violations,
             List<String> failedChecks,
+            List<String> changedChecks,
             List<SchemaStep> schema,
             List<String> brokenQueries) {
         public Effect {
             violations = List.copyOf(violations);
             failedChecks = List.copyOf(failedChecks);
+            changedChecks = List.copyOf(changedChecks);
             schema = List.copyOf(schema);
             brokenQueries = List.copyOf(brokenQueries);
         }
@@ -122,9 +130,7 @@ public final class MergeUseCases {
         return new NamedPreview(
                 open.entry().name(),
                 preview,
-                open.previewSchemaMerge(requested.from(), requested.into()).stream()
-                        .map(SchemaStep::toString)
-                        .toList());
+                preview.schemaSteps().stream().map(SchemaStep::toString).toList());
     }
 
     private static void checkHead(
@@ -143,6 +149,8 @@ public final class MergeUseCases {
     }
 
     /**
+     * Merges a branch. If a review asks for this merge, its checks run, and it ends.
+     *
      * @param progress an exception from it ends a large merge, and nothing is written
      */
     public Merged merge(
@@ -158,7 +166,16 @@ public final class MergeUseCases {
                         merge.message(),
                         principal.actor(),
                         idempotency(principal, merge.key()));
-        return new Merged(open.entry().name(), merge(principal, open, request, progress));
+        Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
+        if (review.isEmpty()) {
+            return new Merged(open.entry().name(), merge(open, request, progress));
+        }
+        String remedy = "merge the review %s with a reason".formatted(review.get().id());
+        var gate = new Gate(review.get(), "", remedy, _ -> {});
+        return new Merged(
+                open.entry().name(),
+                replayed(principal, open, review.get(), request)
+                        .orElseGet(() -> checked(principal, open, request, gate, progress)));
     }
 
     private Optional<IdempotencyKey> idempotency(Principal principal, Optional<String> key) {
@@ -169,23 +186,14 @@ public final class MergeUseCases {
                                 text, serviceDependencies.environment().clock().instant()));
     }
 
-    /** Merges, fills new indexes, and ends the review of the branches. */
-    private MergeOutcome merge(
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            MergeRequest.Progress progress) {
+    /** Merges, and fills new indexes. */
+    private static MergeOutcome merge(
+            Graph graph, MergeRequest request, MergeRequest.Progress progress) {
         int before = graph.schema(request.into()).version();
         MergeOutcome outcome = graph.merge(request, progress);
-        Optional<CommitTimestamp> commit = Optional.empty();
-        if (outcome instanceof MergeOutcome.Merged merged) {
-            if (graph.schema(request.into()).version() != before) {
-                graph.fillIndexes(request.into(), _ -> {});
-            }
-            commit = Optional.of(merged.commit());
-        }
-        if (commit.isPresent() || outcome instanceof MergeOutcome.UpToDate) {
-            reviews.merged(principal, graph.id(), request.from(), request.into(), commit);
+        if (outcome instanceof MergeOutcome.Merged
+                && graph.schema(request.into()).version() != before) {
+            graph.fillIndexes(request.into(), _ -> {});
         }
         return outcome;
     }
@@ -193,21 +201,24 @@ public final class MergeUseCases {
     /**
      * A request to merge the branch of a review, with its decisions.
      *
+     * @param ifDecisions the digest of the decisions that the caller has seen
      * @param message empty for the title and message of the review
      * @param reason why the branch is merged although a check fails; the commit records it
      */
     public record ReviewMerge(
             MergeRequest.Heads ifHeads,
+            Optional<String> ifDecisions,
             Optional<String> message,
             Optional<String> reason,
             Optional<String> key) {}
 
     /**
-     * Merges what the checks of the target branch have passed: if a branch gets a commit meanwhile,
-     * they run again.
+     * Merges the commits and decisions that the caller has seen, if the checks of the target branch
+     * pass.
      *
-     * @throws HedgerowException CHECK_FAILED; FORBIDDEN for a reason without the right to
-     *     administer; WRONG_STATE if the review has ended; PRECONDITION_FAILED
+     * @throws HedgerowException CHECK_FAILED; FORBIDDEN by the protection of the branch, or for a
+     *     reason without the right to administer; WRONG_STATE if the review has ended;
+     *     PRECONDITION_FAILED
      */
     public Merged merge(
             Principal principal,
@@ -216,46 +227,118 @@ public final class MergeUseCases {
             ReviewMerge requested,
             MergeRequest.Progress progress) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "merge", graph);
-        ReviewUseCases.Review review = reviews.find(open, id);
-        authorizer.checkBranch(principal, "merge", review.into());
-        MergeRequest decided = reviews.merge(open, review);
+        Review review = reviews.find(open, id);
+        var _ = authorizer.branch(principal, "merge", graph, review.into());
+        // read once: the checks and the merge must use the same decisions
+        var decisions = reviews.decisions(open, review);
         var request =
                 new MergeRequest(
                         review.from(),
                         review.into(),
-                        decided.resolutions(),
+                        ReviewUseCases.merge(review, decisions).resolutions(),
                         Optional.empty(),
-                        NEVER,
+                        MergeRequest.Heads.into(requested.ifHeads().into()),
                         message(review, requested),
                         principal.actor(),
                         idempotency(principal, requested.key()));
-        if (requested.key().isPresent()
-                && open.merge(request) instanceof MergeOutcome.Merged earlier) {
-            if (review.state().isOpen()) {
-                // the node stopped between the merge and the end of the review
-                Optional<CommitTimestamp> commit = Optional.of(earlier.commit());
-                reviews.merged(principal, open.id(), review.from(), review.into(), commit);
-            }
-            return new Merged(open.entry().name(), earlier);
+        Optional<MergeOutcome> earlier = replayed(principal, open, review, request);
+        if (earlier.isPresent()) {
+            return new Merged(open.entry().name(), earlier.get());
         }
         var _ = ReviewUseCases.requireOpen(review);
+        CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
+        MergeRules.requireSeen(principal, review, decisions, requested.ifDecisions());
+        Consumer<Effect> rules =
+                effect -> {
+                    if (!effect.from().equals(seen)) {
+                        throw MergeRules.unseenCommits(review, effect.from());
+                    }
+                    Optional<String> objection =
+                            MergeRules.objection(principal, open, review, effect);
+                    if (objection.isPresent()) {
+                        throw HedgerowException.of(Failure.FORBIDDEN, objection.get());
+                    }
+                };
+        var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
+        return new Merged(open.entry().name(), checked(principal, open, request, gate, progress));
+    }
+
+    /** The merge that an earlier request with the same idempotency key has made. */
+    private Optional<MergeOutcome> replayed(
+            Principal principal, Graph graph, Review review, MergeRequest request) {
+        // a replay is answered before the condition is tested
+        if (request.idempotencyKey().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<MergeOutcome.Merged> earlier =
+                graph.merge(request.ifHeads(NEVER)) instanceof MergeOutcome.Merged merged
+                        ? Optional.of(merged)
+                        : Optional.empty();
+        // the node can have stopped between the merge and the end of the review
+        earlier.filter(each -> each.commit().isAfter(review.commit()))
+                .ifPresent(each ->
+                        reviews.merged(
+                                principal, graph.id(), review.id(), Optional.of(each.commit())));
+        return earlier.map(MergeOutcome.class::cast);
+    }
+
+    /**
+     * What the merge of a review has to pass.
+     *
+     * @param reason to merge although a check fails; may be empty
+     * @param remedy how to give one
+     * @param rules throws if the caller may not make a merge with this effect
+     */
+    private record Gate(Review review, String reason, String remedy, Consumer<Effect> rules) {}
+
+    /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
+    private MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress) {
+        Review review = gate.review();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Effect effect =
-                    reviews.effect(open, review)
+                    reviews.effect(graph, review, request)
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.BRANCH_NOT_FOUND,
-                                            "A branch of the review %s was deleted".formatted(id)));
-            checkHead(review.into(), effect.into(), requested.ifHeads().into());
-            checkHead(review.from(), effect.from(), requested.ifHeads().from());
-            if (effect.conflicts() == 0) {
-                requirePassed(principal, effect, requested.reason());
+                                            "A branch of the review %s was deleted"
+                                                    .formatted(review.id())));
+            checkHead(request.into(), effect.into(), request.ifHeads().into());
+            checkHead(request.from(), effect.from(), request.ifHeads().from());
+            gate.rules().accept(effect);
+            if (effect.conflicts() > 0) {
+                // this result is not the final one, so its checks prove nothing
+                MergePreview preview = graph.previewMerge(request, MergePreview.Page.FIRST);
+                if (preview.inConflict() > 0) {
+                    return new MergeOutcome.Conflicts(preview.conflicts(), preview.inConflict());
+                }
+                continue;
             }
-            var seen =
+            checks.requirePassed(
+                    principal,
+                    effect.failedChecks(),
+                    gate.reason(),
+                    "The result of the merge",
+                    gate.remedy());
+            var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeOutcome outcome = merge(principal, open, request.ifHeads(seen), progress);
+            MergeOutcome outcome = merge(graph, request.ifHeads(heads), progress);
+            switch (outcome) {
+                case MergeOutcome.Merged merged ->
+                        reviews.merged(
+                                principal, graph.id(), review.id(), Optional.of(merged.commit()));
+                case MergeOutcome.UpToDate _ ->
+                        reviews.merged(principal, graph.id(), review.id(), Optional.empty());
+                case MergeOutcome.Conflicts _,
+                        MergeOutcome.Rejected _,
+                        MergeOutcome.HeadMoved _ -> {}
+            }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
-                return new Merged(open.entry().name(), outcome);
+                return outcome;
             }
         }
         throw HedgerowException.of(
@@ -265,7 +348,7 @@ public final class MergeUseCases {
     }
 
     /** The same for a repeated request, whatever has been merged meanwhile. */
-    private static String message(ReviewUseCases.Review review, ReviewMerge requested) {
+    private static String message(Review review, ReviewMerge requested) {
         String message =
                 requested
                         .message()
@@ -274,29 +357,8 @@ public final class MergeUseCases {
                                 review.message().startsWith(review.title())
                                         ? review.message()
                                         : (review.title() + "\n\n" + review.message()).strip());
-        String reason = requested.reason().orElse("").strip();
-        if (reason.length() > REASON_MAX) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "The reason has at most %,d characters".formatted(REASON_MAX));
-        }
+        String reason = Checks.reason(requested.reason());
         return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
-    }
-
-    private void requirePassed(Principal principal, Effect effect, Optional<String> reason) {
-        if (effect.failedChecks().isEmpty()) {
-            return;
-        }
-        if (reason.filter(text -> !text.isBlank()).isPresent()) {
-            authorizer.check(principal, AccessLevel.ADMINISTER, "merge although a check fails");
-            return;
-        }
-        throw HedgerowException.of(
-                Failure.CHECK_FAILED,
-                ("The result of the merge fails %s; nothing was merged. Correct the branch, or give a"
-                                + " reason, which needs the right to administer.")
-                        .formatted(String.join(", ", effect.failedChecks())),
-                Map.of("checks", effect.failedChecks()));
     }
 
     /**
@@ -309,7 +371,7 @@ public final class MergeUseCases {
     public ReviewUseCases.ReviewDetails undo(
             Principal principal, String graph, String id, Optional<String> key) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "undo a merge", graph);
-        ReviewUseCases.Review review = reviews.find(open, id);
+        Review review = reviews.find(open, id);
         CommitTimestamp merge =
                 review.end()
                         .flatMap(ReviewUseCases.End::commit)
@@ -321,7 +383,7 @@ public final class MergeUseCases {
         String branch = "undo/" + id;
         createBranch(principal, graph, branch, merge);
         CommitTimestamp before = open.log(branch, Optional.of(merge), 1).getFirst().id();
-        String title = ReviewUseCases.Review.title("Undo: " + review.title(), branch);
+        String title = Review.title("Undo: " + review.title(), branch);
         var restore =
                 new BranchUseCases.Restore(
                         branch, before.toString(), Optional.empty(), title, Optional.empty());

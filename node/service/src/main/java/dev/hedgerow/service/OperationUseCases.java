@@ -187,7 +187,9 @@ public final class OperationUseCases {
     private void checkStart(Principal principal, String action, Operation operation) {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
         if (schema.isPresent()) {
-            authorizer.checkBranch(principal, action, schema.get().branch());
+            var _ =
+                    authorizer.commit(
+                            principal, action, schema.get().graph(), schema.get().branch());
         } else if (operation.kind().equals(Queries.WARM)) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
         } else if (operation.kind().equals(applySchemaToGraphs.kind())) {

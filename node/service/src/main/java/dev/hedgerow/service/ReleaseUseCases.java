@@ -2,6 +2,7 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -18,7 +19,10 @@ import dev.hedgerow.query.Releases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.review.Checks;
+import dev.hedgerow.service.review.GraphQueries;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Releases, which decide what queries read, and the materialization lock that guards them. */
@@ -28,12 +32,15 @@ public final class ReleaseUseCases {
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final Queries queries;
+    private final Checks checks;
     private final Clock clock;
 
     ReleaseUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
-            IdempotentExecutor idempotentExecutor) {
+            IdempotentExecutor idempotentExecutor,
+            Checks checks) {
+        this.checks = checks;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
         this.queries = serviceDependencies.queries();
@@ -56,13 +63,13 @@ public final class ReleaseUseCases {
      * @param holder names the activity; the same holder can take the lock again
      */
     public LockClaim acquireLock(Principal principal, String graph, String holder, Duration lease) {
-        Graph open = authorizer.branch(principal, "take the lock", graph, Branch.MAIN);
+        Graph open = authorizer.publish(principal, "take the lock", graph, Branch.MAIN);
         return queries.locks().acquire(open.id(), holder, lease);
     }
 
     /** Extends the lease of a lock from now on. */
     public LockClaim renewLock(Principal principal, String graph, String token, Duration lease) {
-        Graph open = authorizer.branch(principal, "renew the lock", graph, Branch.MAIN);
+        Graph open = authorizer.publish(principal, "renew the lock", graph, Branch.MAIN);
         LockClaim claim = queries.locks().claim(open.id(), token);
         queries.locks().renew(claim, lease);
         return claim;
@@ -103,11 +110,13 @@ public final class ReleaseUseCases {
     /**
      * Options of a change.
      *
+     * @param reason why a commit is promoted although a check fails
      * @param key executes the change at most once
      * @param lockToken of a materialization lock that the caller holds; without it the change takes
      *     the lock
      */
-    public record Options(Optional<String> key, Optional<String> lockToken) {}
+    public record Options(
+            Optional<String> key, Optional<String> lockToken, Optional<String> reason) {}
 
     /** Changes what readers of a branch see. */
     public enum ReleaseAction {
@@ -120,10 +129,11 @@ public final class ReleaseUseCases {
     }
 
     /**
-     * Changes the release of a branch.
+     * Changes the release of a branch. A promotion has to pass the checks that the branch has now.
      *
      * @param commit for a promotion; the newest one if empty
-     * @param options the lock of the caller, and the idempotency key
+     * @throws HedgerowException CHECK_FAILED; FORBIDDEN for a protected branch or a reason without
+     *     the right to administer
      */
     public ReleaseStatus change(
             Principal principal,
@@ -132,9 +142,11 @@ public final class ReleaseUseCases {
             ReleaseAction action,
             Optional<CommitTimestamp> commit,
             Options options) {
-        Graph open = authorizer.branch(principal, "change a release", graph, branch);
-        if (commit.isPresent() && action != ReleaseAction.PROMOTE) {
-            throw HedgerowException.of(Failure.INVALID_REQUEST, "Only a promotion names a commit.");
+        Graph open = authorizer.publish(principal, "change a release", graph, branch);
+        if ((commit.isPresent() || options.reason().isPresent())
+                && action != ReleaseAction.PROMOTE) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "Only a promotion names a commit or a reason.");
         }
         String act =
                 "release %s %s %s %s"
@@ -144,12 +156,18 @@ public final class ReleaseUseCases {
                                 action,
                                 commit.map(CommitTimestamp::toString).orElse(""));
         if (idempotentExecutor.previousResult(principal, options.key(), act).isEmpty()) {
-            change(principal, open, new Change(branch, action, commit), act, options);
+            change(
+                    principal,
+                    open,
+                    new Change(branch, action, commit, Checks.reason(options.reason())),
+                    act,
+                    options);
         }
         return status(open, branch);
     }
 
-    private record Change(String branch, ReleaseAction action, Optional<CommitTimestamp> commit) {}
+    private record Change(
+            String branch, ReleaseAction action, Optional<CommitTimestamp> commit, String reason) {}
 
     private void change(
             Principal principal, Graph graph, Change change, String act, Options options) {
@@ -179,12 +197,7 @@ public final class ReleaseUseCases {
         String branch = change.branch();
         Optional<Release.Version> version =
                 change.action() == ReleaseAction.PROMOTE
-                        ? Optional.of(
-                                releases.prepare(
-                                        graph,
-                                        branch,
-                                        change.commit(),
-                                        clock.deadline(PREPARATION)))
+                        ? Optional.of(checked(principal, graph, change))
                         : Optional.empty();
         var _ =
                 idempotentExecutor.execute(
@@ -206,5 +219,27 @@ public final class ReleaseUseCases {
                             }
                             return branch;
                         });
+    }
+
+    /** Reads the commit of a promotion into memory, and runs the checks on it. */
+    private Release.Version checked(Principal principal, Graph graph, Change change) {
+        String branch = change.branch();
+        Release.Version version =
+                queries.releases()
+                        .prepare(graph, branch, change.commit(), clock.deadline(PREPARATION));
+        List<String> failed =
+                checks.failed(
+                        graph,
+                        Optional.of(
+                                queries.versions(
+                                        graph, version.view(), version.view(), PREPARATION)),
+                        GraphQueries.all(graph, new ViewAddress.Head(branch), graph.head(branch)));
+        checks.requirePassed(
+                principal,
+                failed,
+                change.reason(),
+                "The commit " + version.commit(),
+                "give a reason");
+        return version.because(change.reason());
     }
 }

@@ -13,6 +13,8 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.review.Checks;
+import dev.hedgerow.service.review.MergeRules;
 import dev.hedgerow.service.review.ReviewEffects;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.store.Transaction;
@@ -46,12 +48,13 @@ public final class ReviewUseCases {
     ReviewUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
-            IdempotentExecutor idempotentExecutor) {
+            IdempotentExecutor idempotentExecutor,
+            Checks checks) {
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
         this.ids = new Ids(serviceDependencies.environment());
-        this.effects = new ReviewEffects(serviceDependencies.queries());
+        this.effects = new ReviewEffects(serviceDependencies.queries(), checks);
     }
 
     /** The state of a review. */
@@ -87,6 +90,7 @@ public final class ReviewUseCases {
      * @param id {@code rv_…}; sorts by age
      * @param author who asked
      * @param commit the newest commit of {@code from} when the author asked
+     * @param revised whether the author has asked again with another commit
      */
     public record Review(
             String id,
@@ -97,6 +101,7 @@ public final class ReviewUseCases {
             String author,
             Instant created,
             CommitTimestamp commit,
+            boolean revised,
             State state,
             Optional<Return> returned,
             Optional<End> end) {
@@ -108,17 +113,33 @@ public final class ReviewUseCases {
 
         private Review in(State next, Optional<Return> back, Optional<End> ended) {
             return new Review(
-                    id, from, into, title, message, author, created, commit, next, back, ended);
+                    id, from, into, title, message, author, created, commit, revised, next, back,
+                    ended);
+        }
+
+        /** The review after its merge or closure. */
+        public Review ended(State last, End how) {
+            return in(last, returned, Optional.of(how));
         }
     }
 
     /**
      * A review with the name of its graph.
      *
-     * @param effect empty if the review has ended, its branch was deleted, or there was no time
+     * @param effect empty if the review has ended, or there was no time
+     * @param decisions the digest of the decisions that the effect includes
+     * @param objection why the protection of the target branch does not let the caller merge
      */
     public record ReviewDetails(
-            String graph, Review review, Optional<MergeUseCases.Effect> effect) {}
+            String graph,
+            Review review,
+            Optional<MergeUseCases.Effect> effect,
+            String decisions,
+            Optional<String> objection) {
+        private ReviewDetails(Graph graph, Review review) {
+            this(graph.entry().name(), review, Optional.empty(), "", Optional.empty());
+        }
+    }
 
     /** Reviews with the position of the next page; empty on the last one. */
     public record Page(String graph, List<ReviewDetails> reviews, Optional<String> next) {
@@ -169,35 +190,24 @@ public final class ReviewUseCases {
                         .filter(text -> !text.isBlank())
                         .orElseGet(() -> Review.title(request.message(), request.from()));
         limit("title", title, TITLE_MAX);
-        CommitTimestamp commit = open.head(request.from());
-        var _ = open.head(request.into());
-        String fresh = PREFIX + ids.body();
+        var asked =
+                new Review(
+                        PREFIX + ids.body(),
+                        request.from(),
+                        request.into(),
+                        title,
+                        request.message(),
+                        principal.actor(),
+                        now(),
+                        open.head(request.from()),
+                        false,
+                        State.OPEN,
+                        Optional.empty(),
+                        Optional.empty());
+        String act = "review %s %s".formatted(open.id(), request);
         String id =
                 idempotentExecutor
-                        .execute(
-                                principal,
-                                key,
-                                "review %s %s".formatted(open.id(), request),
-                                tx -> {
-                                    Optional<Review> known =
-                                            ReviewStore.open(
-                                                    tx, open.id(), request.from(), request.into());
-                                    var review =
-                                            new Review(
-                                                    known.map(Review::id).orElse(fresh),
-                                                    request.from(),
-                                                    request.into(),
-                                                    title,
-                                                    request.message(),
-                                                    principal.actor(),
-                                                    now(),
-                                                    commit,
-                                                    State.OPEN,
-                                                    known.flatMap(Review::returned),
-                                                    Optional.empty());
-                                    ReviewStore.put(tx, open.id(), review);
-                                    return review.id();
-                                })
+                        .execute(principal, key, act, tx -> ReviewStore.ask(tx, open, asked))
                         .text();
         return get(principal, graph, id);
     }
@@ -228,20 +238,33 @@ public final class ReviewUseCases {
         var deadline = clock.deadline(PAGE);
         var reviews = new ArrayList<ReviewDetails>();
         for (Review review : found.reviews()) {
-            Optional<MergeUseCases.Effect> effect =
+            reviews.add(
                     deadline.passed(clock)
-                            ? Optional.empty()
-                            : ReviewEffects.available(() -> effect(open, review));
-            reviews.add(new ReviewDetails(open.entry().name(), review, effect));
+                            ? new ReviewDetails(open, review)
+                            : details(principal, open, review));
         }
         return new Page(open.entry().name(), reviews, found.next());
     }
 
     public ReviewDetails get(Principal principal, String graph, String id) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
-        Review review = find(open, id);
-        var effect = ReviewEffects.available(() -> effect(open, review));
-        return new ReviewDetails(open.entry().name(), review, effect);
+        return details(principal, open, find(open, id));
+    }
+
+    private ReviewDetails details(Principal principal, Graph graph, Review review) {
+        if (!review.state().isOpen()) {
+            return new ReviewDetails(graph, review);
+        }
+        Map<String, Decision> decisions = decisions(graph, review);
+        return ReviewEffects.available(() -> effect(graph, review, merge(review, decisions)))
+                .map(effect ->
+                        new ReviewDetails(
+                                graph.entry().name(),
+                                review,
+                                Optional.of(effect),
+                                ReviewStore.digest(decisions),
+                                MergeRules.objection(principal, graph, review, effect)))
+                .orElseGet(() -> new ReviewDetails(graph, review));
     }
 
     /**
@@ -253,20 +276,28 @@ public final class ReviewUseCases {
         }
     }
 
-    /** What the merge would do now; empty if it cannot be made. */
-    Optional<MergeUseCases.Effect> effect(Graph graph, Review review) {
-        return review.state().isOpen()
-                ? effects.of(graph, review.id(), merge(graph, review))
-                : Optional.empty();
+    /** The review of two branches that has not ended. */
+    Optional<Review> findOpen(Graph graph, String from, String into) {
+        try (var snapshot = serviceDependencies.store().snapshot()) {
+            return ReviewStore.open(snapshot, graph.id(), from, into);
+        }
+    }
+
+    /** What a merge of the review's branches would do now; empty if one of them was deleted. */
+    Optional<MergeUseCases.Effect> effect(Graph graph, Review review, MergeRequest merge) {
+        return effects.of(graph, review.id(), merge);
+    }
+
+    Map<String, Decision> decisions(Graph graph, Review review) {
+        try (var snapshot = serviceDependencies.store().snapshot()) {
+            return ReviewStore.decisions(snapshot, graph.id(), review.id());
+        }
     }
 
     /** The merge that a review asks for, with its decisions. */
-    MergeRequest merge(Graph graph, Review review) {
-        try (var snapshot = serviceDependencies.store().snapshot()) {
-            var decisions = ReviewStore.decisions(snapshot, graph.id(), review.id());
-            return MergeRequest.of(review.from(), review.into(), review.author())
-                    .resolving(ReviewStore.resolutions(decisions));
-        }
+    static MergeRequest merge(Review review, Map<String, Decision> decisions) {
+        return MergeRequest.of(review.from(), review.into(), review.author())
+                .resolving(ReviewStore.resolutions(decisions));
     }
 
     /** A page of the conflicts of a review, each with its decision. */
@@ -276,12 +307,8 @@ public final class ReviewUseCases {
         Review review = requireOpen(find(open, id));
         var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
         var request = MergeRequest.of(review.from(), review.into(), principal.actor());
-        try (var snapshot = serviceDependencies.store().snapshot()) {
-            return new PreviewPage(
-                    open.entry().name(),
-                    open.previewMerge(request, listing),
-                    ReviewStore.decisions(snapshot, open.id(), id));
-        }
+        return new PreviewPage(
+                open.entry().name(), open.previewMerge(request, listing), decisions(open, review));
     }
 
     /** A page of the changes that the merge would make, with the decisions of the review. */
@@ -291,7 +318,9 @@ public final class ReviewUseCases {
         Review review = requireOpen(find(open, id));
         var listing = new MergePreview.Page(selection, 0, Optional.empty());
         return new PreviewPage(
-                open.entry().name(), open.previewMerge(merge(open, review), listing), Map.of());
+                open.entry().name(),
+                open.previewMerge(merge(review, decisions(open, review)), listing),
+                Map.of());
     }
 
     /**
@@ -367,22 +396,13 @@ public final class ReviewUseCases {
     public ReviewDetails close(
             Principal principal, String graph, String id, String reason, Optional<String> key) {
         limit("reason", reason, MESSAGE_MAX);
+        var end = new End(principal.actor(), now(), Optional.empty(), reason.strip());
         return change(
                 principal,
                 graph,
                 id,
                 new Action("close a review", reason, key),
-                (_, changed) ->
-                        changed.review()
-                                .in(
-                                        State.CLOSED,
-                                        changed.review().returned(),
-                                        Optional.of(
-                                                new End(
-                                                        principal.actor(),
-                                                        now(),
-                                                        Optional.empty(),
-                                                        reason.strip()))));
+                (_, changed) -> changed.review().ended(State.CLOSED, end));
     }
 
     /** An action on a review, with its arguments as text. */
@@ -412,17 +432,23 @@ public final class ReviewUseCases {
                             Review review =
                                     ReviewStore.find(tx, open.id(), id)
                                             .orElseThrow(() -> missing(open, id));
+                            var _ = requireOpen(review);
                             boolean own =
                                     action.name().startsWith("close")
-                                            && principal.scope().includesBranch(review.from());
+                                            && open.findBranch(tx, review.from())
+                                                    .filter(from ->
+                                                            Authorizer.mayWrite(principal, from))
+                                                    .isPresent();
                             if (!own) {
-                                authorizer.checkBranch(principal, action.name(), review.into());
+                                var _ =
+                                        authorizer.branch(
+                                                principal, action.name(), graph, review.into());
                             }
-                            var changed = new Changed(open.id(), requireOpen(review));
+                            var changed = new Changed(open.id(), review);
                             ReviewStore.put(tx, open.id(), change.apply(tx, changed));
                             return id;
                         });
-        return new ReviewDetails(open.entry().name(), find(open, id), Optional.empty());
+        return new ReviewDetails(open, find(open, id));
     }
 
     /**
@@ -441,32 +467,10 @@ public final class ReviewUseCases {
         return review;
     }
 
-    /** Ends the review of two branches after their merge. */
-    void merged(
-            Principal principal,
-            GraphId graph,
-            String from,
-            String into,
-            Optional<CommitTimestamp> commit) {
-        try (var snapshot = serviceDependencies.store().snapshot()) {
-            if (ReviewStore.open(snapshot, graph, from, into).isEmpty()) {
-                return;
-            }
-        }
+    /** Ends a review after the merge of its branches, unless it has ended otherwise. */
+    void merged(Principal principal, GraphId graph, String id, Optional<CommitTimestamp> commit) {
         var end = new End(principal.actor(), now(), commit, "");
-        var _ =
-                serviceDependencies
-                        .store()
-                        .transact(tx -> {
-                            ReviewStore.open(tx, graph, from, into)
-                                    .map(review ->
-                                            review.in(
-                                                    State.MERGED,
-                                                    review.returned(),
-                                                    Optional.of(end)))
-                                    .ifPresent(review -> ReviewStore.put(tx, graph, review));
-                            return graph;
-                        });
+        var _ = serviceDependencies.store().transact(tx -> ReviewStore.merged(tx, graph, id, end));
     }
 
     private Instant now() {

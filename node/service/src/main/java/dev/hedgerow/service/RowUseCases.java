@@ -164,7 +164,7 @@ public final class RowUseCases {
             Principal principal, String graph, String type, List<Object> key, ViewAddress at) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
         var entity = new EntityKey.NodeKey(type, key);
-        try (GraphView view = open.view(at)) {
+        try (GraphView view = released(open, at)) {
             Node node =
                     view.node(entity)
                             .orElseThrow(() ->
@@ -206,18 +206,36 @@ public final class RowUseCases {
     public RowSearch.Found find(
             Principal principal, String graph, RowSearch.FindRequest requested) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
-        try (GraphView view = open.view(requested.at())) {
+        try (GraphView view = released(open, requested.at())) {
             return RowSearch.search(view, open.entry().name(), requested);
         }
     }
 
-    /** Writes every row of a view. Returns the commit of the view. */
-    public CommitTimestamp export(
-            Principal principal, String graph, ViewAddress at, RowWriter writer) {
+    /** What readers of an address see: the release of a branch that has one. */
+    private GraphView released(Graph graph, ViewAddress at) {
+        return serviceDependencies.queries().releases().view(graph, at);
+    }
+
+    /** A commit, and an address that shows it while the store keeps it. */
+    public record Pinned(CommitTimestamp commit, ViewAddress address) {}
+
+    /**
+     * Resolves an address, so that several reads see one commit.
+     *
+     * @param released whether a branch stands for its release; otherwise for its head
+     */
+    public Pinned pin(Principal principal, String graph, ViewAddress at, boolean released) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        try (GraphView view = released ? released(open, at) : open.view(at)) {
+            return new Pinned(view.commit(), view.address());
+        }
+    }
+
+    /** Writes every row of a commit. */
+    public void export(Principal principal, String graph, Pinned at, RowWriter writer) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "export rows", graph);
-        try (GraphView view = open.view(at)) {
+        try (GraphView view = open.view(at.address(), at.commit())) {
             var _ = view.export(writer);
-            return view.commit();
         }
     }
 

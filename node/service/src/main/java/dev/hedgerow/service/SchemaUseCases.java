@@ -117,7 +117,14 @@ public final class SchemaUseCases {
                     at.toString(),
                     view.commit(),
                     view.schema(),
-                    counts ? Optional.of(GraphUseCases.counts(view)) : Optional.empty());
+                    counts
+                            ? Optional.of(
+                                    GraphUseCases.counts(
+                                            serviceDependencies.queries().releases(),
+                                            open,
+                                            at,
+                                            view))
+                            : Optional.empty());
         }
     }
 

@@ -16,6 +16,7 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
+import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +72,12 @@ public final class UseCases {
                         unfinished);
         branches = new BranchUseCases(serviceDependencies, authorizer, idempotentExecutor, quotas);
         rows = new RowUseCases(serviceDependencies, authorizer);
-        reviews = new ReviewUseCases(serviceDependencies, authorizer, idempotentExecutor);
-        merges = new MergeUseCases(serviceDependencies, authorizer, reviews, branches);
+        var checks = new Checks(serviceDependencies.queries(), authorizer);
+        reviews = new ReviewUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
+        merges = new MergeUseCases(serviceDependencies, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(serviceDependencies, authorizer, reviews);
         cypher = new CypherUseCases(serviceDependencies, authorizer);
-        releases = new ReleaseUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        releases = new ReleaseUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
         operations =
                 new OperationUseCases(
                         serviceDependencies.operations(),

@@ -5,6 +5,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ChangeTable;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -65,7 +66,9 @@ public final class BranchCommands {
                     branch.parent().orElse(""),
                     branch.forkedAt().orElse(""),
                     TextFormat.moment(branch.createdAt()),
-                    branch.isProtected() ? "yes" : "");
+                    branch.allowSelfMerge()
+                            ? "yes, self-merge"
+                            : branch.isProtected() ? "yes" : "");
         }
         return session.answer(branches, b -> session.table(table, "There are no branches."));
     }
@@ -75,9 +78,15 @@ public final class BranchCommands {
             description = "Let only merged reviews and administrators change a branch")
     int protect(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "NAME") String name) {
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--allow-self-merge",
+                            description = "Let authors merge their own reviews")
+                    boolean selfMerge) {
         return session.answer(
-                calls(graphAddress).protectBranch(name, true),
+                calls(graphAddress)
+                        .protectBranch(
+                                name, new History.ChangeBranch(true, Optional.of(selfMerge))),
                 b -> session.print("Protected branch %s of %s".formatted(name, b.graph())));
     }
 
@@ -86,7 +95,8 @@ public final class BranchCommands {
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name) {
         return session.answer(
-                calls(graphAddress).protectBranch(name, false),
+                calls(graphAddress)
+                        .protectBranch(name, new History.ChangeBranch(false, Optional.empty())),
                 b -> session.print("Unprotected branch %s of %s".formatted(name, b.graph())));
     }
 
@@ -135,6 +145,10 @@ public final class BranchCommands {
                     Optional<String> message) {
         GraphClient calls = calls(graphAddress);
         if (preview) {
+            if (take.isPresent() || resolve != null || message.isPresent()) {
+                throw UsageErrors.of(
+                        "--preview shows the conflicts unresolved, and makes no commit: leave out --take, --resolve and --message");
+            }
             return session.answer(calls.previewMerge(from, into), this::print);
         }
         List<History.Resolution> resolutions = resolve == null ? List.of() : parsed(resolve);
@@ -163,7 +177,7 @@ public final class BranchCommands {
         }
     }
 
-    private static String address(History.Conflict conflict) {
+    static String address(History.Conflict conflict) {
         return conflict.property().isEmpty()
                 ? conflict.entity()
                 : conflict.entity() + "." + conflict.property();
@@ -191,7 +205,8 @@ public final class BranchCommands {
                         "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
             }
             String what = text.substring(0, equals);
-            int dot = what.lastIndexOf('.');
+            // a key can contain dots, and ends with a bracket
+            int dot = what.indexOf('.', what.lastIndexOf(']') + 1);
             String entity = dot < 0 ? what : what.substring(0, dot);
             String property = dot < 0 ? null : what.substring(dot + 1);
             String side = text.substring(equals + 1);
@@ -279,7 +294,7 @@ public final class BranchCommands {
         return table;
     }
 
-    private static Table conflicts(List<History.Conflict> conflicts) {
+    static Table conflicts(List<History.Conflict> conflicts) {
         Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
         for (History.Conflict conflict : conflicts) {
             table.row(

@@ -26,15 +26,22 @@ public final class ReleaseCommands {
 
     @Command(
             name = "promote",
-            description = "Pin a commit: readers see it until the next promotion")
+            description =
+                    "Pin a commit if its checks pass: readers see it until the next promotion")
     int promote(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Option(
                             names = "--commit",
                             paramLabel = "COMMIT",
                             description = "Default: the newest one of the branch")
-                    Optional<String> commit) {
-        return answer(session.node().graph(address.graph()).promote(address.branch(), commit));
+                    Optional<String> commit,
+            @Option(
+                            names = "--reason",
+                            paramLabel = "TEXT",
+                            description = "Why it is promoted although a check fails")
+                    Optional<String> reason) {
+        return answer(
+                session.node().graph(address.graph()).promote(address.branch(), commit, reason));
     }
 
     @Command(name = "rollback", description = "Return readers to the previous release")
@@ -67,6 +74,9 @@ public final class ReleaseCommands {
         status.release()
                 .flatMap(Release.Pinned::previous)
                 .ifPresent(previous -> table.row("release before", previous));
+        status.release()
+                .flatMap(Release.Pinned::reason)
+                .ifPresent(reason -> table.row("reason", reason));
         table.print(session.terminal());
     }
 }

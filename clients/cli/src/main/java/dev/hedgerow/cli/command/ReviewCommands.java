@@ -1,21 +1,36 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code review open|list|show|return|merge|undo|close}. */
+/** The commands {@code review open|list|show|resolve|return|merge|undo|close}. */
 @Command(
         name = "review",
         description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands {
+    private static final int CHANGES = 1_000;
+
+    /** The places of violations that prevent even a preview. */
+    private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
+
     private final Session session;
 
     public ReviewCommands(Session session) {
@@ -78,34 +93,150 @@ public final class ReviewCommands {
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id) {
-        Review review = session.node().graph(graphAddress.graph()).review(id);
+        GraphClient graph = session.node().graph(graphAddress.graph());
+        Review review = graph.review(id);
         if (session.json() || !isOpen(review)) {
             return session.answer(review, this::print);
         }
         print(review);
-        var preview =
-                session.node()
-                        .graph(graphAddress.graph())
-                        .previewMerge(review.from(), review.into());
-        new BranchCommands(session).print(preview);
-        List<String> failed = review.effect().map(Review.Effect::failedChecks).orElse(List.of());
-        if (!failed.isEmpty()) {
-            session.print("The result fails the checks: " + String.join(", ", failed));
+        // read after the effect, so the printed command is refused if they show anything newer
+        Review.Effect effect =
+                review.effect()
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.OVERLOADED,
+                                        "The server is too busy to compute the merge of %s: try again"
+                                                .formatted(id)));
+        if (effect.violations().stream().anyMatch(each -> WHOLE_MERGE.contains(each.place()))) {
+            effect.violations().forEach(each -> session.print(each.problem()));
+            return 0;
         }
-        session.print(nextStep(review, !preview.conflicts().isEmpty(), !failed.isEmpty()));
+        Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
+        new BranchCommands(session)
+                .print(preview(review, effect, graph.reviewChanges(id, CHANGES), conflicts));
+        printDecisions(conflicts);
+        list("The merge changes the checks: ", effect.changedChecks());
+        list("The result fails the checks: ", effect.failedChecks());
+        list("These saved queries would fail: ", effect.brokenQueries());
+        session.print(nextStep(review, effect));
         return 0;
     }
 
-    private static String nextStep(Review review, boolean hasConflicts, boolean failsChecks) {
-        if (hasConflicts) {
-            return "Resolve the conflicts in the console, or on the branch: hedgerow branch merge %s %s --into %s, with --resolve or --take"
-                    .formatted(review.graph(), review.into(), review.from());
+    private void list(String title, List<String> names) {
+        if (!names.isEmpty()) {
+            session.print(title + String.join(", ", names));
         }
-        String merge = "hedgerow review merge %s %s".formatted(review.graph(), review.id());
-        return failsChecks
-                ? "See the rows with 'hedgerow check run %s@%s', or merge anyway: %s --reason TEXT"
-                        .formatted(review.graph(), review.from(), merge)
-                : "Merge it with: " + merge;
+    }
+
+    /** The merge with the decisions of the review, in the form of other previews. */
+    private static History.MergePreview preview(
+            Review review, Review.Effect effect, History.Diff changes, Review.Conflicts conflicts) {
+        return new History.MergePreview(
+                review.graph(),
+                review.from(),
+                review.into(),
+                effect.fromCommit(),
+                effect.intoCommit(),
+                effect.counts(),
+                changes.changes(),
+                effect.schema().stream().map(Review.SchemaChange::change).toList(),
+                conflicts.conflicts().stream()
+                        .filter(each -> each.decision().isEmpty())
+                        .map(Review.ReviewConflict::conflict)
+                        .toList(),
+                effect.openConflicts(),
+                effect.violations(),
+                conflicts.next().isPresent(),
+                conflicts.next());
+    }
+
+    private void printDecisions(Review.Conflicts conflicts) {
+        for (Review.ReviewConflict each : conflicts.conflicts()) {
+            each.decision()
+                    .ifPresent(decision ->
+                            session.print(
+                                    "  decided by %s: %s = %s"
+                                            .formatted(
+                                                    decision.actor(),
+                                                    each.conflict().id(),
+                                                    decision.take().equals("value")
+                                                            ? CellFormat.text(decision.value())
+                                                            : decision.take())));
+        }
+    }
+
+    private static String nextStep(Review review, Review.Effect effect) {
+        if (effect.openConflicts() > 0) {
+            return "Resolve the conflicts in the console, or with: hedgerow review resolve %s %s 'CONFLICT=ours|theirs|base'…"
+                    .formatted(review.graph(), review.id());
+        }
+        String merge =
+                "hedgerow review merge %s %s --if-from %s"
+                                .formatted(review.graph(), review.id(), effect.fromCommit())
+                        + (effect.decisions().isEmpty()
+                                ? ""
+                                : " --if-decisions " + effect.decisions());
+        return effect.objection()
+                .orElse(
+                        effect.failedChecks().isEmpty()
+                                ? "Merge it with: " + merge
+                                : "See the rows with 'hedgerow check run %s@%s', or merge anyway: %s --reason TEXT"
+                                        .formatted(review.graph(), review.from(), merge));
+    }
+
+    @Command(name = "resolve", description = "Decide about conflicts of a review")
+    int resolve(
+            @Parameters(index = "0", paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(index = "1", paramLabel = "REVIEW") String id,
+            @Parameters(
+                            index = "2..*",
+                            arity = "1..*",
+                            paramLabel = "CONFLICT=SIDE",
+                            description =
+                                    "ENTITY or ENTITY.PROPERTY, and ours, theirs, base, or none to withdraw a decision")
+                    List<String> choices) {
+        GraphClient graph = session.node().graph(graphAddress.graph());
+        Map<String, String> sides = new LinkedHashMap<>();
+        for (String choice : choices) {
+            int equals = choice.lastIndexOf('=');
+            if (equals < 1) {
+                throw UsageErrors.of(
+                        "'%s' is not a decision: expected ENTITY.PROPERTY=ours".formatted(choice));
+            }
+            sides.put(choice.substring(0, equals), choice.substring(equals + 1));
+        }
+        var decisions = new ArrayList<Review.DecideConflict>();
+        Optional<String> after = Optional.empty();
+        do {
+            Review.Conflicts page = graph.reviewConflicts(id, after);
+            for (Review.ReviewConflict each : page.conflicts()) {
+                History.Conflict conflict = each.conflict();
+                String side = sides.remove(conflict.id());
+                if (side != null) {
+                    decisions.add(
+                            new Review.DecideConflict(
+                                    conflict.id(),
+                                    conflict.digest(),
+                                    Optional.of(side),
+                                    Optional.empty()));
+                }
+            }
+            after = page.next();
+        } while (after.isPresent() && !sides.isEmpty());
+        if (!sides.isEmpty()) {
+            throw UsageErrors.of(
+                    "The review %s has no conflict %s: see 'hedgerow review show'"
+                            .formatted(id, String.join(", ", sides.keySet())));
+        }
+        return session.answer(
+                graph.decideReview(id, new Review.DecideReview(decisions)),
+                r ->
+                        session.print(
+                                "Stored %s. See the result with: hedgerow review show %s %s"
+                                        .formatted(
+                                                TextFormat.plural(decisions.size(), "decision"),
+                                                r.graph(),
+                                                r.id())));
     }
 
     private static boolean isOpen(Review review) {
@@ -154,8 +285,20 @@ public final class ReviewCommands {
                             names = "--reason",
                             paramLabel = "TEXT",
                             description = "Why it is merged although a check fails")
-                    Optional<String> reason) {
-        var merge = new Review.MergeReview(Optional.empty(), Optional.empty(), message, reason);
+                    Optional<String> reason,
+            @Option(
+                            names = "--if-from",
+                            paramLabel = "COMMIT",
+                            description =
+                                    "The commit that 'review show' has shown; default: that of a review that was never updated")
+                    Optional<String> ifFrom,
+            @Option(
+                            names = "--if-decisions",
+                            paramLabel = "DIGEST",
+                            description =
+                                    "The decisions that 'review show' has shown; needed if others made some")
+                    Optional<String> ifDecisions) {
+        var merge = new Review.MergeReview(ifFrom, Optional.empty(), ifDecisions, message, reason);
         return session.answer(
                 session.node().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
                 r ->

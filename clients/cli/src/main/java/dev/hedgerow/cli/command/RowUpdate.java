@@ -124,7 +124,7 @@ final class RowUpdate {
         long rows = 0;
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             Map<String, @Nullable Object> requested = values(type, where);
-            String at = branch;
+            String at = calls.headAddress(branch);
             Optional<Map<String, @Nullable Object>> after = Optional.empty();
             do {
                 FindResult.Page page =

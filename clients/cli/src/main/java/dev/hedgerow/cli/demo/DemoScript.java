@@ -200,7 +200,7 @@ final class DemoScript {
     }
 
     private void release() {
-        Release first = graph().promote(MAIN, Optional.empty());
+        Release first = graph().promote(MAIN, Optional.empty(), Optional.empty());
         demoOutput.line("readers see " + first.freshness().visible());
         QueryLoop reader = new QueryLoop(graph(), environment.threads());
         try {
@@ -215,7 +215,7 @@ final class DemoScript {
                                     TextFormat.plural(
                                             graph().release(MAIN).freshness().commits(),
                                             "commit")));
-            Release second = graph().promote(MAIN, Optional.empty());
+            Release second = graph().promote(MAIN, Optional.empty(), Optional.empty());
             demoOutput.line("readers see " + second.freshness().visible());
             reader.awaitQueries(PAUSE_QUERIES);
         } finally {

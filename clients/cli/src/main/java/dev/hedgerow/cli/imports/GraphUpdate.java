@@ -99,7 +99,7 @@ final class GraphUpdate {
     }
 
     private Path export(Path file) throws IOException {
-        try (Export rows = graph.export(Optional.of(branch));
+        try (Export rows = graph.export(Optional.of(graph.headAddress(branch)));
                 BufferedWriter target = Files.newBufferedWriter(file)) {
             for (var row = rows.next(); row.isPresent(); row = rows.next()) {
                 target.write(row.get());

@@ -4,17 +4,49 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Protects the timestamps that branches need, beyond the retention of the store: fork points and
- * merge bases. The names of the protections are in the key space of the branch and are deleted with
- * it.
+ * Retains what later merges need: fork points and merge bases beyond the retention of the store,
+ * and deleted branches that can still be a merge base (decision 0048).
+ *
+ * <p>The <em>successors</em> of a branch are its forks and the branches into which it was merged. A
+ * deleted branch with one successor is never a best common ancestor again: whatever contains one of
+ * its commits also contains a later commit of the successor. It is dropped, and its predecessors
+ * get its successor instead. With several successors it is <em>detached</em>: it loses its name and
+ * keeps its rows, like Git's commits after their ref is deleted, until all but one of them are
+ * dropped.
+ *
+ * <p>The names of the protected timestamps are in the key space of the branch that needs them.
  */
 public final class BranchRetention {
     private BranchRetention() {}
+
+    /** The named and the detached branches, by number. */
+    public static Map<Long, BranchRecord> retained(Reader reader, GraphId graph) {
+        var branches = new TreeMap<Long, BranchRecord>();
+        for (Entry entry : reader.stream(GraphKeys.branches(graph))) {
+            var branch = BranchRecord.decode(entry.key().tuple().string(2), entry.tuple());
+            branches.put(branch.number(), branch);
+        }
+        for (Entry entry : reader.stream(GraphKeys.detachedBranches(graph))) {
+            var branch = BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
+            branches.put(branch.number(), branch);
+        }
+        return branches;
+    }
 
     /** Protects the versions of the ancestors that a new branch sees. */
     static void keepForks(Transaction tx, GraphId graph, BranchRecord branch) {
@@ -22,17 +54,84 @@ public final class BranchRetention {
         for (var ancestor : branch.ancestors()) {
             tx.protect(space.keptFork(ancestor.branch()), ancestor.upTo());
         }
+        addSuccessor(tx, graph, branch.ancestors().getFirst().branch(), branch.number());
     }
 
-    /** Protects the versions of the merged branch that the next merge needs as its base. */
+    /** Records that a branch got commits of another one. */
+    public static void addSuccessor(Transaction tx, GraphId graph, long of, long successor) {
+        if (of != BranchRecord.MAIN && of != successor) {
+            tx.put(new BranchKeys(graph, of).successor(successor), Tuple.of());
+        }
+    }
+
+    /** Protects the state of a merged branch that the next merge can need as its base. */
     public static void keepMerged(
-            Transaction tx, BranchKeys into, long from, CommitTimestamp seen) {
-        tx.protect(mergedName(into, from), seen);
+            Transaction tx, GraphId graph, BranchKeys into, long from, CommitTimestamp seen) {
+        // a concurrent drop of the branch would miss this protection
+        tx.addReadConflict(GraphKeys.deletedBranch(graph, from));
+        try {
+            tx.protect(mergedName(into, from), seen);
+        } catch (HedgerowException e) {
+            // a fork from the past can inherit a base that is gone; only a merge that needs it
+            // fails
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+        }
     }
 
-    /** Ends the protection, because the branch will not be merged any more. */
-    static void releaseMerged(Transaction tx, BranchKeys into, long from) {
-        tx.unprotect(mergedName(into, from));
+    /** Detaches a branch that has lost its name, and drops the branches that no merge can need. */
+    static void release(Transaction tx, GraphId graph, BranchRecord deleted) {
+        tx.put(
+                GraphKeys.detachedBranch(graph, deleted.number()),
+                Tuple.of(deleted.name(), deleted.value(false)));
+        Map<Long, BranchRecord> retained = retained(tx, graph);
+        var open = new ArrayDeque<>(List.of(deleted.number()));
+        while (!open.isEmpty()) {
+            long number = open.pop();
+            if (tx.get(GraphKeys.detachedBranch(graph, number)).isEmpty()
+                    || retained.values().stream().anyMatch(other -> other.descendsFrom(number))) {
+                continue;
+            }
+            List<Long> successors = successors(tx, new BranchKeys(graph, number));
+            successors.retainAll(retained.keySet());
+            if (successors.size() <= 1) {
+                retained.remove(number);
+                open.addAll(drop(tx, graph, number, successors, retained));
+            }
+        }
+    }
+
+    private static List<Long> successors(Transaction tx, BranchKeys space) {
+        var successors = new ArrayList<Long>();
+        for (Entry entry : tx.stream(space.successors())) {
+            successors.add(GraphKeys.inBranch(entry.key()).number(1));
+        }
+        return successors;
+    }
+
+    /** Removes a branch from the commit DAG. Returns its predecessors. */
+    private static List<Long> drop(
+            Transaction tx,
+            GraphId graph,
+            long number,
+            List<Long> successors,
+            Map<Long, BranchRecord> others) {
+        var predecessors = new ArrayList<Long>();
+        for (long other : others.keySet()) {
+            var space = new BranchKeys(graph, other);
+            tx.delete(mergedName(space, number));
+            tx.unprotect(mergedName(space, number));
+            if (tx.get(space.successor(number)).isPresent()) {
+                tx.delete(space.successor(number));
+                successors.forEach(successor -> addSuccessor(tx, graph, other, successor));
+                predecessors.add(other);
+            }
+        }
+        tx.unprotect(new BranchKeys(graph, number).all());
+        tx.delete(GraphKeys.detachedBranch(graph, number));
+        tx.put(GraphKeys.deletedBranch(graph, number), Tuple.of());
+        return predecessors;
     }
 
     private static Key mergedName(BranchKeys into, long from) {

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.merge.MergeBase;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
+import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -12,7 +13,6 @@ import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
@@ -99,7 +99,11 @@ public final class Branches {
                         request.actor(),
                         CommitTimestamp.ZERO,
                         base.lineage(resolvedView.at()),
-                        false);
+                        request.rules());
+        // the fork point can be older than the parent's schema
+        branch =
+                BranchOverlay.snapshot(graphContext.id(), branch, tx)
+                        .recordOf(graphContext.id(), branch);
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 GraphKeys.branchTuple(graphContext.id(), request.name()),
@@ -126,7 +130,7 @@ public final class Branches {
                 commitTimestamp,
                 branch.actor(),
                 branch.schemaVersion(),
-                branch.isProtected());
+                branch.rules());
     }
 
     private long nextNumber(Transaction tx) {
@@ -153,33 +157,27 @@ public final class Branches {
         }
     }
 
-    /** Sets whether only merges of reviews change the branch. */
-    public void protect(Transaction tx, String name, boolean protect) {
-        BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
-        tx.put(
-                GraphKeys.branch(graphContext.id(), name),
-                branch.withProtection(protect).value(false));
+    public boolean anyProtected(Reader reader) {
+        for (Entry entry : reader.stream(GraphKeys.branches(graphContext.id()))) {
+            if (decode(entry).rules().isProtected()) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    public boolean isProtected(String name) {
-        try (var now = graphContext.store().snapshot()) {
-            return BranchRecord.find(now, graphContext.id(), name)
-                    .filter(BranchRecord::isProtected)
-                    .isPresent();
-        }
+    /** See {@code Graph.protect}. */
+    public void protect(Transaction tx, String name, boolean protect, boolean selfMerge) {
+        BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
+        var rules = new Branch.Rules(protect, selfMerge, branch.rules().isPrivate());
+        tx.put(GraphKeys.branch(graphContext.id(), name), branch.withRules(rules).value(false));
     }
 
     /**
-     * Deletes the branch. Its name is free at once. Its rows are removed later, and open views stay
-     * readable.
+     * Deletes the branch in the caller's transaction. Its name is free at once. Its rows are
+     * removed when no merge can need them, and open views stay readable.
      */
-    public void delete(String name) {
-        long number = graphContext.store().transact(tx -> delete(tx, name));
-        purge(number);
-    }
-
-    /** The same in the caller's transaction. Returns the number of the branch. */
-    public long delete(Transaction tx, String name) {
+    public void delete(Transaction tx, String name) {
         if (name.equals(Branch.MAIN)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE, "The branch main cannot be deleted: delete the graph");
@@ -187,35 +185,27 @@ public final class Branches {
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
         for (Entry entry : tx.stream(GraphKeys.branches(graphContext.id()))) {
             BranchRecord other = decode(entry);
-            if (other.ancestors().stream().anyMatch(a -> a.branch() == branch.number())) {
+            if (other.descendsFrom(branch.number())) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
                         "The branch '%s' was forked from '%s': delete it first"
                                 .formatted(other.name(), name));
             }
-            var space = new BranchKeys(graphContext.id(), other.number());
-            tx.delete(Key.of(GraphKeys.GRAPH, space.merged(branch.number())));
-            BranchRetention.releaseMerged(tx, space, branch.number());
         }
-        tx.unprotect(new BranchKeys(graphContext.id(), branch.number()).all());
         tx.delete(GraphKeys.branch(graphContext.id(), name));
-        tx.put(GraphKeys.deletedBranch(graphContext.id(), branch.number()), Tuple.of(name));
-        return branch.number();
+        BranchRetention.release(tx, graphContext.id(), branch);
     }
 
-    /** Removes the remaining rows of deleted branches, also after a crash. */
+    /** Removes the remaining rows of dropped branches, also after a crash. */
     public void purgeDeletedBranches() {
-        List<Entry> deletedBranch;
-        try (var now = graphContext.store().snapshot()) {
-            deletedBranch =
-                    now.scan(
-                            GraphKeys.deletedBranch(graphContext.id()),
-                            Reader.PAGE,
-                            Direction.ASCENDING);
-        }
-        for (Entry entry : deletedBranch) {
-            purge(entry.key().tuple().number(2));
-        }
+        List<Entry> dropped;
+        do {
+            try (var now = graphContext.store().snapshot()) {
+                KeyRange all = GraphKeys.deletedBranch(graphContext.id());
+                dropped = now.scan(all, Reader.PAGE, Direction.ASCENDING);
+            }
+            dropped.forEach(entry -> purge(entry.key().tuple().number(2)));
+        } while (dropped.size() == Reader.PAGE);
     }
 
     private void purge(long number) {

@@ -40,7 +40,7 @@ public final class SchemaMigration {
     }
 
     /** The version that the branch gets, and the steps to it. */
-    record Migration(BranchRecord branch, Schema current, SchemaPlan plan, boolean known) {}
+    record Migration(BranchRecord branch, Schema current, SchemaPlan plan) {}
 
     public SchemaPlan plan(String branch, Schema requested) {
         try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
@@ -65,10 +65,7 @@ public final class SchemaMigration {
         return steps;
     }
 
-    /**
-     * The migration to the requested schema. If another branch has migrated to it already, this one
-     * takes the same version, so that the branches can be merged.
-     */
+    /** The migration to the requested schema. */
     private Migration way(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
         Schema current = graphContext.rows(version).schema();
@@ -77,21 +74,7 @@ public final class SchemaMigration {
                 IntStream.rangeClosed(1, newest)
                         .mapToObj(each -> graphContext.rows(each).schema())
                         .toList();
-        SchemaPlan plan = Schemas.evolve(current, requested, versions);
-        boolean moves = plan instanceof SchemaPlan.Ready ready && !ready.steps().isEmpty();
-        for (int other = newest; moves && other > version; other--) {
-            if (SchemaVersions.descends(reader, graphContext.id(), other, version)) {
-                Schema known = graphContext.rows(other).schema();
-                if (Schemas.evolve(known, requested, versions)
-                                instanceof SchemaPlan.Ready(_, var steps)
-                        && steps.isEmpty()) {
-                    var ready = (SchemaPlan.Ready) plan;
-                    return new Migration(
-                            branch, current, new SchemaPlan.Ready(known, ready.steps()), true);
-                }
-            }
-        }
-        return new Migration(branch, current, plan, false);
+        return new Migration(branch, current, Schemas.evolve(current, requested, versions));
     }
 
     /** See {@code Graph.changeSchema}. */
@@ -126,9 +109,7 @@ public final class SchemaMigration {
     private SchemaMigrationResult change(
             Transaction tx, Migration way, Schema result, List<SchemaStep> steps, String actor) {
         BranchRecord branch = way.branch();
-        if (!way.known()) {
-            SchemaVersions.write(tx, graphContext.id(), result, branch.schemaVersion());
-        }
+        SchemaVersions.write(tx, graphContext.id(), result, branch.schemaVersion());
         tx.put(
                 GraphKeys.branch(graphContext.id(), branch.name()),
                 branch.withSchema(result.version()).value(false));

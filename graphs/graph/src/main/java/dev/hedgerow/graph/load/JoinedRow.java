@@ -59,6 +59,21 @@ public final class JoinedRow {
         return merged;
     }
 
+    /** Joins two versions of a row whose base is unknown: whatever differs is unsettled. */
+    public static @Nullable Map<Integer, Object> withoutBase(
+            @Nullable Map<Integer, Object> one, @Nullable Map<Integer, Object> other) {
+        if (Objects.equals(one, other)) {
+            return one;
+        }
+        Map<Integer, Object> left = one == null ? Map.of(WHOLE_ROW, UNSETTLED) : one;
+        Map<Integer, Object> right = other == null ? Map.of(WHOLE_ROW, UNSETTLED) : other;
+        var joined = new LinkedHashMap<>(left);
+        joined.putAll(right);
+        joined.replaceAll((number, value) ->
+                Objects.equals(left.get(number), right.get(number)) ? value : UNSETTLED);
+        return joined;
+    }
+
     /** The values on which all states agree. */
     static @Nullable public Map<Integer, Object> settled(@Nullable Map<Integer, Object> row) {
         if (row == null || !row.containsValue(UNSETTLED)) {

@@ -103,6 +103,6 @@ final class BranchMergeInputs extends MergeInputs {
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
         base.recordMerge(tx, ours().space());
         schema.write(tx, graphContext(), branch);
-        return MergeCommit.head(request, theirs.head(), schema);
+        return MergeCommit.head(request, base, theirs.head(), schema);
     }
 }

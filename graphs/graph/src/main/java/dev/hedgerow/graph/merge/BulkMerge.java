@@ -18,6 +18,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
@@ -63,6 +64,7 @@ final class BulkMerge {
                     sides.theirs().head(),
                     sides.ours().head(),
                     sides.rows().schema(),
+                    Schemas.compare(sides.targetSchema(), sides.rows().schema()),
                     result.counts(),
                     listed.page().changes(),
                     listed.page().next(),
@@ -150,13 +152,20 @@ final class BulkMerge {
         var settled = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var checked = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var threeWayMerge =
-                new ThreeWayMerge(sides.rows(), wanted.request(), settled, wanted.listing());
+                new ThreeWayMerge(
+                        sides.rows(),
+                        sides.targetSchema(),
+                        wanted.request(),
+                        settled,
+                        wanted.listing());
         var types = LoadedTypes.of(sides.ours(), sides.rows());
         try (var decisions = new MergeDecisions(sides, threeWayMerge, limits, progress::at);
                 var deletedNodeConflicts =
                         new DeletedNodeConflicts(sides, threeWayMerge, decisions, limits)) {
             long changed = decisions.decide(types);
             deletedNodeConflicts.settle(types);
+            var keptEdges = new KeptEdges(sides.states(), threeWayMerge);
+            decisions.keepEdges(types, keptEdges, deletedNodeConflicts::restored);
             var decided = new Decided(sides, threeWayMerge, decisions, deletedNodeConflicts);
             try (var writer =
                     new MergeWriter(decided, target, limits, checked::add, progress::at)) {
@@ -164,7 +173,8 @@ final class BulkMerge {
             }
             var conflicts =
                     new MergeOutcome.Conflicts(
-                            sides.complete(threeWayMerge.conflicts()), threeWayMerge.total());
+                            sides.complete(keptEdges.explained(threeWayMerge.conflicts())),
+                            threeWayMerge.total());
             return new Result(
                     changed,
                     conflicts,

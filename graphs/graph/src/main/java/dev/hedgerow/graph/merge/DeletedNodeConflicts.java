@@ -81,7 +81,7 @@ final class DeletedNodeConflicts implements AutoCloseable {
             if (edges.has(edgeKey)) {
                 var edge = LoadedRow.read(edges, new KeyedBytes(edgeKey, NOTHING));
                 String problem = MergePlan.heldBy(sides.rows(), (EdgeRef) edge.ref());
-                var _ = threeWayMerge.settleWhole(sides.versions(node.ref()), problem);
+                var _ = threeWayMerge.settleWhole(sides.states().versions(node.ref()), problem);
                 restored.add(node.type().type(), node.key(), NOTHING);
             }
         }
@@ -135,7 +135,7 @@ final class DeletedNodeConflicts implements AutoCloseable {
             if (edge == null) {
                 return;
             }
-            if (!threeWayMerge.takesTheirs(node.ref(), () -> sides.versions(node.ref()))) {
+            if (!threeWayMerge.takesTheirs(node.ref(), () -> sides.states().versions(node.ref()))) {
                 holding.add(node.key(), LoadedRow.key(edge));
                 return;
             }

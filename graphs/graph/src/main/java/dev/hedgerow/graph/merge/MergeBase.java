@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +38,14 @@ import org.jspecify.annotations.Nullable;
  * The merge base of two branches: their best common ancestors in the commit DAG, as in {@code git
  * merge-base}. After a criss-cross merge there are several, which are first merged into a virtual
  * base, as in Git's recursive strategy.
+ *
+ * <p>An older ancestor never replaces a base that the store no longer keeps, because that would
+ * undo changes. The merge fails instead. If only the base of two bases is gone, whatever they
+ * dispute is a conflict.
  */
 public final class MergeBase {
     /** The maximum recursion depth for merging several bases. */
-    private static final int DEPTH_MAX = 6;
+    private static final int DEPTH_MAX = 16;
 
     private final Reader now;
     private final GraphId graph;
@@ -48,6 +54,7 @@ public final class MergeBase {
     private final BranchOverlay merged;
     private final List<Candidate> best;
     private final State state;
+    private final Map<Long, BranchRecord> retained;
 
     private MergeBase(
             Reader now,
@@ -60,9 +67,17 @@ public final class MergeBase {
         this.merged = merged;
         this.ours = VersionVector.of(into);
         this.theirs = VersionVector.of(merged);
-        var finder = new Finder(now, past, graph);
-        best = finder.best(ours, theirs);
+        retained = BranchRetention.retained(now, graph);
+        var finder = new Finder(now, past, graph, retained);
+        best = finder.best(ours, theirs).orElseThrow(MergeBase::gone);
         state = finder.joined(best, 0);
+    }
+
+    private static HedgerowException gone() {
+        return HedgerowException.of(
+                Failure.HISTORY_GONE,
+                "The merge base of the two branches is older than the retention, because one of them"
+                        + " was created from an earlier commit. Merge its parent branch into it first.");
     }
 
     /**
@@ -106,22 +121,17 @@ public final class MergeBase {
         }
     }
 
-    /**
-     * A state that both branches contain.
-     *
-     * @param commit the newest commit of the branch itself
-     */
-    private record Candidate(
-            BranchRecord branch,
-            CommitTimestamp commit,
-            BranchOverlay layers,
-            VersionVector known) {
-        /** Whether the other state contains this one and more. */
-        boolean isBelow(Candidate other) {
-            long number = branch.number();
-            return number != other.branch().number() && !commit.isAfter(other.known().of(number));
+    /** Two states whose own base is unknown. */
+    private record Disputed(State one, State other) implements State {
+        @Override
+        public @Nullable Map<Integer, Object> read(
+                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
+            return JoinedRow.withoutBase(one.read(rows), other.read(rows));
         }
+    }
 
+    /** A state that both branches contain. */
+    private record Candidate(BranchRecord branch, BranchOverlay layers, VersionVector known) {
         ValueOrigins.State state() {
             return new ValueOrigins.State(branch, layers.layers().getFirst().reader().stamp());
         }
@@ -143,30 +153,21 @@ public final class MergeBase {
      * @return false if it stopped early
      */
     boolean eachChanged(Predicate<Ref> more) {
-        boolean requested = eachChanged(ours, theirs, more);
-        // if several bases differ, a merge may have kept its own row, which is in no log
-        return requested
-                && (best.size() == 1
-                        || eachChanged(
-                                best.stream()
-                                        .map(Candidate::known)
-                                        .reduce(VersionVector::common)
-                                        .get(),
-                                best.stream()
-                                        .map(Candidate::known)
-                                        .reduce(VersionVector::with)
-                                        .get(),
-                                more))
-                && (!hasSettled() || eachDifferent(more));
+        VersionVector since = ours;
+        if (best.size() > 1) {
+            // if several bases differ, a merge may have kept its own row, which is in no log
+            since = best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
+        }
+        return eachChanged(since, theirs, more) && (!hasSettled(since) || eachDifferent(more));
     }
 
-    /** Whether a merge that only the merged branch contains can have kept a row against a base. */
-    private boolean hasSettled() {
+    /** Whether a merge of the merged branch can have left a row that differs from a base. */
+    private boolean hasSettled(VersionVector since) {
         for (var branch : theirs.upTo().entrySet()) {
             var space = new BranchKeys(graph, branch.getKey());
             KeyRange log =
                     space.log()
-                            .after(space.commit(ours.of(branch.getKey())))
+                            .after(space.commit(since.of(branch.getKey())))
                             .before(space.commit(branch.getValue().next()));
             for (Entry entry : now.stream(log)) {
                 if (CommitCodec.isSettled(entry)) {
@@ -211,34 +212,49 @@ public final class MergeBase {
         return true;
     }
 
+    /**
+     * Whether the merge brings commits of third branches through one that can be deleted. If that
+     * one has undone their changes, only its log shows it.
+     */
+    boolean bringsThirdBranches() {
+        long source = merged.space().branch();
+        return source != BranchRecord.MAIN
+                && theirs.upTo().entrySet().stream()
+                        .filter(each ->
+                                each.getKey() != source && retained.containsKey(each.getKey()))
+                        .anyMatch(each -> each.getValue().isAfter(ours.of(each.getKey())));
+    }
+
     /** Records that the target branch contains all commits of the merged one. */
     void recordMerge(Transaction tx, BranchKeys into) {
-        theirs.upTo()
-                .forEach((branch, seen) -> {
-                    if (branch != into.branch() && seen.isAfter(ours.of(branch))) {
-                        recordMerge(tx, into, branch, seen);
-                    }
-                });
+        BranchRetention.addSuccessor(tx, graph, merged.space().branch(), into.branch());
+        for (BranchRecord branch : BranchRetention.retained(tx.snapshot(), graph).values()) {
+            CommitTimestamp seen = theirs.of(branch.number());
+            if (branch.number() != into.branch() && seen.isAfter(ours.of(branch.number()))) {
+                tx.putVersionstamped(
+                        GraphKeys.GRAPH,
+                        into.merged(branch.number()),
+                        Tuple.of(seen, Tuple.COMMIT_STAMP));
+                BranchRetention.keepMerged(tx, graph, into, branch.number(), seen);
+            }
+        }
     }
 
-    private static void recordMerge(
-            Transaction tx, BranchKeys into, long branch, CommitTimestamp seen) {
-        tx.putVersionstamped(
-                GraphKeys.GRAPH, into.merged(branch), Tuple.of(seen, Tuple.COMMIT_STAMP));
-        BranchRetention.keepMerged(tx, into, branch, seen);
-    }
-
-    /** Copies the record of merged commits from the ancestors to a new branch. */
+    /** Protects for a new branch the merge bases that it inherits from its ancestors. */
     public static void inherit(Transaction tx, GraphId graph, BranchRecord fresh) {
-        Map<Long, CommitTimestamp> inherited = new HashMap<>();
+        Map<Long, CommitTimestamp> inherited = new TreeMap<>();
         for (Ancestor ancestor : fresh.ancestors()) {
             var space = new BranchKeys(graph, ancestor.branch());
             VersionVector.merged(tx.asOf(ancestor.upTo()), space)
                     .forEach((branch, seen) ->
                             inherited.merge(branch, seen, (a, b) -> a.isAfter(b) ? a : b));
         }
+        if (!inherited.isEmpty()) {
+            inherited.keySet().retainAll(BranchRetention.retained(tx.snapshot(), graph).keySet());
+        }
         var space = new BranchKeys(graph, fresh.number());
-        inherited.forEach((branch, seen) -> recordMerge(tx, space, branch, seen));
+        inherited.forEach(
+                (branch, seen) -> BranchRetention.keepMerged(tx, graph, space, branch, seen));
     }
 
     /** The newest timestamp up to which two states have the same layers. */
@@ -267,65 +283,81 @@ public final class MergeBase {
 
     /** Finds common states. */
     private static final class Finder {
+        private final Reader now;
         private final Function<CommitTimestamp, Reader> past;
         private final GraphId graph;
-        private final Map<Long, BranchRecord> branches = new HashMap<>();
-        private final Map<List<VersionVector>, List<Candidate>> found = new HashMap<>();
+        private final Map<Long, BranchRecord> branches;
+        private final Map<VersionVector, Optional<List<Candidate>>> found = new HashMap<>();
 
-        Finder(Reader now, Function<CommitTimestamp, Reader> past, GraphId graph) {
+        Finder(
+                Reader now,
+                Function<CommitTimestamp, Reader> past,
+                GraphId graph,
+                Map<Long, BranchRecord> branches) {
+            this.now = now;
             this.past = past;
             this.graph = graph;
-            for (Entry entry : now.stream(GraphKeys.branches(graph))) {
-                String name = entry.key().tuple().string(2);
-                BranchRecord branch = BranchRecord.decode(name, entry.tuple());
-                branches.put(branch.number(), branch);
-            }
+            this.branches = branches;
         }
 
-        /** The newest common states: those that no other common state contains, newest first. */
-        List<Candidate> best(VersionVector one, VersionVector other) {
-            return found.computeIfAbsent(
-                    List.of(one, other),
-                    _ -> {
-                        var all = new ArrayList<Candidate>();
-                        one.upTo()
-                                .forEach((branch, seen) -> {
-                                    CommitTimestamp both = BranchRecord.min(seen, other.of(branch));
-                                    candidate(branch, both).ifPresent(all::add);
-                                });
-                        return all.stream()
-                                .filter(candidate -> all.stream().noneMatch(candidate::isBelow))
-                                .sorted(Comparator.comparing(Candidate::commit).reversed())
-                                .toList();
-                    });
+        /** The newest commit of a branch that two states contain, and a timestamp that shows it. */
+        private record Tip(BranchRecord branch, CommitTimestamp commit, CommitTimestamp seen) {}
+
+        /**
+         * The common states that no other common state contains, newest first. Empty if the store
+         * no longer keeps one of them.
+         */
+        Optional<List<Candidate>> best(VersionVector one, VersionVector other) {
+            return found.computeIfAbsent(one.common(other), this::best);
+        }
+
+        private Optional<List<Candidate>> best(VersionVector common) {
+            var tips = new ArrayList<Tip>();
+            common.upTo().forEach((branch, seen) -> tip(branch, seen).ifPresent(tips::add));
+            // a commit is newer than those that it contains
+            tips.sort(Comparator.comparing(Tip::commit).reversed());
+            var best = new ArrayList<Candidate>();
+            for (Tip tip : tips) {
+                long number = tip.branch().number();
+                if (best.stream()
+                        .allMatch(newer -> tip.commit().isAfter(newer.known().of(number)))) {
+                    var space = new BranchKeys(graph, number);
+                    Optional<Candidate> candidate =
+                            open(tip, tip.seen())
+                                    .or(() ->
+                                            open(
+                                                    tip,
+                                                    ResolvedView.unchangedUntil(
+                                                            now, space, tip.seen())));
+                    if (candidate.isEmpty()) {
+                        return Optional.empty();
+                    }
+                    best.add(candidate.get());
+                }
+            }
+            return Optional.of(best);
         }
 
         /**
-         * The newest commit of the branch that both contain. Empty for a deleted branch, and if
-         * both contain no commit of the branch itself, because its parent then has everything.
+         * Empty for a dropped branch, which is never the best, and without a commit of the branch
+         * itself, because its parent then has everything.
          */
-        private Optional<Candidate> candidate(long number, CommitTimestamp seen) {
+        private Optional<Tip> tip(long number, CommitTimestamp seen) {
             BranchRecord branch = branches.get(number);
             if (branch == null || seen.equals(CommitTimestamp.ZERO)) {
                 return Optional.empty();
             }
+            var space = new BranchKeys(graph, number);
+            KeyRange log = space.log().before(space.commit(seen.next()));
+            return now.scan(log, 1, Reader.Direction.DESCENDING).stream()
+                    .findFirst()
+                    .map(entry -> new Tip(branch, entry.stamp(), seen));
+        }
+
+        private Optional<Candidate> open(Tip tip, CommitTimestamp at) {
             try {
-                Reader then = past.apply(seen);
-                var space = new BranchKeys(graph, number);
-                return then.get(space.head())
-                        .map(head -> {
-                            var layers = new ArrayList<Layer>(List.of(new Layer(space, then)));
-                            for (Ancestor ancestor : branch.ancestors()) {
-                                layers.add(
-                                        new Layer(
-                                                new BranchKeys(graph, ancestor.branch()),
-                                                past.apply(
-                                                        BranchRecord.min(ancestor.upTo(), seen))));
-                            }
-                            var all = new BranchOverlay(layers);
-                            return new Candidate(
-                                    branch, head.tuple().stamp(0), all, VersionVector.of(all));
-                        });
+                var layers = BranchOverlay.of(graph, tip.branch(), past.apply(at), past);
+                return Optional.of(new Candidate(tip.branch(), layers, VersionVector.of(layers)));
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.HISTORY_GONE) {
                     throw e;
@@ -337,15 +369,16 @@ public final class MergeBase {
         State joined(List<Candidate> candidates, int depth) {
             Candidate first = candidates.getFirst();
             State state = new Single(first.layers());
-            VersionVector versionVector = first.known();
+            VersionVector contained = first.known();
             for (Candidate next : candidates.subList(1, candidates.size())) {
-                List<Candidate> common = best(versionVector, next.known());
-                State base =
-                        depth < DEPTH_MAX
-                                ? joined(common, depth + 1)
-                                : new Single(common.getFirst().layers());
-                state = new Joined(state, new Single(next.layers()), base);
-                versionVector = versionVector.with(next.known());
+                Optional<List<Candidate>> common =
+                        depth < DEPTH_MAX ? best(contained, next.known()) : Optional.empty();
+                var other = new Single(next.layers());
+                state =
+                        common.isPresent()
+                                ? new Joined(state, other, joined(common.get(), depth + 1))
+                                : new Disputed(state, other);
+                contained = contained.with(next.known());
             }
             return state;
         }

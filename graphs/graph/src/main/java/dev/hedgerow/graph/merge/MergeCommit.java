@@ -88,15 +88,22 @@ final class MergeCommit {
         }
     }
 
-    /** The log entry of the merge. */
+    /**
+     * The log entry of the merge.
+     *
+     * @param merged the head of the merged branch
+     */
     static CommitCodec.Head head(
-            MergeRequest request, CommitTimestamp merged, SchemaMerge.Result schema) {
+            MergeRequest request,
+            MergeBase base,
+            CommitTimestamp merged,
+            SchemaMerge.Result schema) {
         return new CommitCodec.Head(
                 request.actor(),
                 request.message().isEmpty() ? "merge " + request.from() : request.message(),
                 Optional.of(merged),
                 schema.version(),
-                canKeepRows(request, schema.rows().schema()));
+                base.bringsThirdBranches() || canKeepRows(request, schema.before()));
     }
 
     /** Whether resolutions or the schema can settle a conflict in favour of the branch. */

@@ -11,13 +11,20 @@ import dev.hedgerow.graph.load.SortedLookup;
 import dev.hedgerow.graph.load.SortedRecords;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +41,14 @@ final class MergeDecisions implements AutoCloseable {
     private final LongConsumer progress;
     private final SortedRecords rows;
     private final SortedRecords targets;
+
+    /** Nodes that a resolution keeps against a deletion. */
+    private final SortedRecords keptNodes;
+
+    /** The edges of kept nodes. They replace merged rows; an empty value cancels a deletion. */
+    private final SortedRecords keptRows;
+
+    private final SortedRecords keptTargets;
     private boolean deletesNodes;
     private long seen;
 
@@ -48,6 +63,9 @@ final class MergeDecisions implements AutoCloseable {
         this.progress = progress;
         rows = new SortedRecords(limits.folder());
         targets = new SortedRecords(limits.folder());
+        keptNodes = new SortedRecords(limits.folder());
+        keptRows = new SortedRecords(limits.folder());
+        keptTargets = new SortedRecords(limits.folder());
     }
 
     /** Processes every row that has changed on the merged branch. Returns their number. */
@@ -62,17 +80,61 @@ final class MergeDecisions implements AutoCloseable {
             for (LoadedType type : types.all()) {
                 decide(type, cursor, byTarget);
             }
-            var sorted = new PeekingCursor(byTarget.sorted());
-            for (LoadedType type : types.edges()) {
-                for (var next = sorted.peek(type.number());
-                        next != null;
-                        next = sorted.peek(type.number())) {
-                    targets.add(type.type(), next.key(), next.value());
-                    sorted.skip();
-                }
-            }
+            copy(byTarget, types, LoadedType::number, targets);
         }
         return seen;
+    }
+
+    private static void copy(
+            ExternalSorter edges,
+            LoadedTypes types,
+            Function<LoadedType, byte[]> prefix,
+            SortedRecords to) {
+        var sorted = new PeekingCursor(edges.sorted());
+        for (LoadedType type : types.edges()) {
+            byte[] head = prefix.apply(type);
+            for (var next = sorted.peek(head); next != null; next = sorted.peek(head)) {
+                to.add(type.type(), next.key(), next.value());
+                sorted.skip();
+            }
+        }
+    }
+
+    /**
+     * Revises the decisions about the edges of kept nodes.
+     *
+     * @param held the nodes of a type that stay because the target branch has added edges to them
+     */
+    void keepEdges(LoadedTypes types, KeptEdges edges, Function<LoadedType, PeekingCursor> held) {
+        var edgeTypes = new HashMap<Integer, LoadedType>();
+        types.edges().forEach(type -> edgeTypes.put(type.type().number(), type));
+        try (var bySource = new ExternalSorter(limits.folder(), limits.partBytes());
+                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
+            BiConsumer<EdgeRef, Map<Integer, Object>> keep =
+                    (edge, values) -> {
+                        LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
+                        byte[] value =
+                                sides.ours().get(space -> space.edge(edge)).isPresent()
+                                        ? BranchOverlay.TOMBSTONE
+                                        : LoadedRow.value(
+                                                Change.Kind.INSERTED, type.rows().encode(values));
+                        var row = LoadedRow.read(type, new KeyedBytes(LoadedRow.key(edge), value));
+                        bySource.add(row.key(), value);
+                        byTarget.add(row.byTarget(), value);
+                        step(bySource.count());
+                    };
+            for (LoadedType type : types.nodes()) {
+                for (var nodes :
+                        List.of(new PeekingCursor(keptNodes.of(type.type())), held.apply(type))) {
+                    for (var node = nodes.peek(); node != null; node = nodes.peek()) {
+                        edges.of((NodeRef) LoadedRow.read(type, node).ref(), keep);
+                        nodes.skip();
+                    }
+                }
+            }
+            copy(bySource, types, LoadedType::head, keptRows);
+            copy(byTarget, types, LoadedType::number, keptTargets);
+        }
     }
 
     private void step(long count) {
@@ -102,6 +164,9 @@ final class MergeDecisions implements AutoCloseable {
                             values(ours, row),
                             values(theirs, row));
             Map<Integer, Object> after = threeWayMerge.merge(versions);
+            if (after != null && KeptEdges.isDeletedOnOneSide(versions)) {
+                keptNodes.add(type.type(), row.key(), BranchOverlay.TOMBSTONE);
+            }
             if (!Objects.equals(versions.ours(), after)) {
                 add(row, versions, after, byTarget);
             }
@@ -145,17 +210,71 @@ final class MergeDecisions implements AutoCloseable {
 
     /** The merged rows of the type, in the form that {@link LoadedRow} reads. */
     Iterator<KeyedBytes> of(LoadedType type) {
-        return rows.of(type.type());
+        return new Revised(rows.of(type.type()), keptRows.of(type.type()));
     }
 
     /** The inserted and deleted edges of the type, ordered by target. */
     Iterator<KeyedBytes> byTarget(LoadedType type) {
-        return targets.of(type.type());
+        return new Revised(targets.of(type.type()), keptTargets.of(type.type()));
+    }
+
+    /** Merges sorted decisions with their sorted revisions. */
+    private static final class Revised implements Iterator<KeyedBytes> {
+        private final PeekingCursor decided;
+        private final PeekingCursor revisions;
+        private @Nullable KeyedBytes next;
+
+        Revised(Iterator<KeyedBytes> decided, Iterator<KeyedBytes> revisions) {
+            this.decided = new PeekingCursor(decided);
+            this.revisions = new PeekingCursor(revisions);
+            next = advance();
+        }
+
+        private @Nullable KeyedBytes advance() {
+            while (true) {
+                KeyedBytes decision = decided.peek();
+                KeyedBytes revision = revisions.peek();
+                int order =
+                        revision == null
+                                ? -1
+                                : decision == null
+                                        ? 1
+                                        : Arrays.compareUnsigned(decision.key(), revision.key());
+                if (order <= 0) {
+                    decided.skip();
+                }
+                if (revision == null || order < 0) {
+                    return decision;
+                }
+                revisions.skip();
+                if (revision.value().length > 0) {
+                    return revision;
+                }
+            }
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next != null;
+        }
+
+        @Override
+        public KeyedBytes next() {
+            KeyedBytes current = next;
+            if (current == null) {
+                throw new NoSuchElementException();
+            }
+            next = advance();
+            return current;
+        }
     }
 
     @Override
     public void close() {
-        try (rows) {
+        try (rows;
+                keptNodes;
+                keptRows;
+                keptTargets) {
             targets.close();
         }
     }

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.Snapshot;
 import dev.hedgerow.store.Transaction;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a large merge at one timestamp: the target branch, the state that is merged into
@@ -94,20 +94,14 @@ abstract class MergeInputs implements AutoCloseable {
     /** The conflicts with the commits of their sides. */
     abstract List<MergeConflict> complete(List<ConflictRow> conflicts);
 
-    /** The three versions of one row. */
-    final RowVersions versions(Ref ref) {
-        return new RowVersions(
-                ref,
-                base().read(branchOverlay -> read(branchOverlay, ref)),
-                read(ours, ref),
-                read(theirs(), ref));
+    /** The schema of the target branch before the merge. */
+    final Schema targetSchema() {
+        return graphContext.rows(into.schemaVersion()).schema();
     }
 
-    private @Nullable Map<Integer, Object> read(BranchOverlay branchOverlay, Ref ref) {
-        return branchOverlay
-                .get(space -> space.row(ref))
-                .map(entry -> rows().values(ref, entry.value()))
-                .orElse(null);
+    /** The three states, for reads of single rows. */
+    final MergeSides states() {
+        return new MergeSides(base(), ours, theirs(), rows());
     }
 
     /** The branch as the transaction reads it. Fails if it was deleted. */

@@ -32,22 +32,22 @@ public final class MergePlan {
     private final ChangeSetReader ours;
     private final RowMapper rowMapper;
     private final ThreeWayMerge threeWayMerge;
+    private final KeptEdges keptEdges;
     private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
     private long room;
 
     MergePlan(
-            MergeBase.State base,
-            BranchOverlay theirs,
+            MergeSides sides,
             ChangeSet changeSet,
             ChangeSetReader ours,
-            RowMapper rowMapper,
             ThreeWayMerge threeWayMerge,
             long bytesMax) {
-        this.base = base;
-        this.theirs = theirs;
+        this.base = sides.base();
+        this.theirs = sides.theirs();
+        this.keptEdges = new KeptEdges(sides, threeWayMerge);
         this.changeSet = changeSet;
         this.ours = ours;
-        this.rowMapper = rowMapper;
+        this.rowMapper = sides.rows();
         this.threeWayMerge = threeWayMerge;
         room = bytesMax;
     }
@@ -87,8 +87,17 @@ public final class MergePlan {
         for (RowVersions row : versions.values()) {
             if (row.ref() instanceof EdgeRef edge) {
                 addition(row, edge);
+            } else if (row.ref() instanceof NodeRef node
+                    && KeptEdges.isDeletedOnOneSide(row)
+                    && ours.exists(node)) {
+                keptEdges.of(node, this::keep);
             }
         }
+    }
+
+    private void keep(EdgeRef edge, Map<Integer, Object> values) {
+        take(Sizes.of(edge.tuple()) + rowMapper.encode(edge, values).length);
+        changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), values);
     }
 
     private @Nullable Map<Integer, Object> read(BranchOverlay branchOverlay, Ref ref) {

@@ -258,7 +258,7 @@ final class MergeWriter implements AutoCloseable {
 
         private boolean comesAnyhow(LoadedRow row, boolean source, boolean target) {
             var edge = (EdgeRef) row.ref();
-            if (!threeWayMerge.settleWhole(sides.versions(edge), MergePlan.END_LOST)) {
+            if (!threeWayMerge.settleWhole(sides.states().versions(edge), MergePlan.END_LOST)) {
                 return false;
             }
             if (!source) {

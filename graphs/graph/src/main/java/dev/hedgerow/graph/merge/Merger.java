@@ -27,10 +27,6 @@ import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
-import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -99,25 +95,6 @@ public final class Merger {
         }
     }
 
-    /** The schema changes that the merge would make in the target branch, each as a sentence. */
-    public List<SchemaStep> previewSchema(String from, String into) {
-        try (var now = graphContext.store().snapshot()) {
-            BranchRecord theirs = BranchRecord.read(now, graphContext.id(), from);
-            BranchRecord ours = BranchRecord.read(now, graphContext.id(), into);
-            SchemaMerge.Result merged = SchemaMerge.of(now, graphContext, theirs, ours);
-            if (!merged.isNewTo(ours)) {
-                return List.of();
-            }
-            Schema before = graphContext.rows(ours.schemaVersion()).schema();
-            return switch (Schemas.evolve(before, merged.rows().schema())) {
-                case SchemaPlan.Ready ready -> ready.steps();
-                // for example a renamed type, which only the schema of the other branch
-                // explains
-                case SchemaPlan.Refused _ -> List.of(new SchemaStep.TakeSchema(from));
-            };
-        }
-    }
-
     private MergePreview preview(
             Transaction tx,
             MergeRequest request,
@@ -141,6 +118,7 @@ public final class Merger {
                 attempt.theirs.head(),
                 attempt.ours.head(),
                 attempt.rowMapper.schema(),
+                attempt.schema.steps(),
                 tally.counts(),
                 changes.changes(),
                 changes.next(),
@@ -217,8 +195,8 @@ public final class Merger {
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
             CommitTimestamp at = ResolvedView.resolve(tx, context, address).at();
             Reader then = tx.asOf(at);
-            BranchRecord branch = BranchRecord.find(then, context.id(), request.into()).orElse(now);
-            return new Target(branch, BranchOverlay.of(context.id(), branch, then, tx::asOf), at);
+            var rows = BranchOverlay.of(context.id(), now, then, tx::asOf);
+            return new Target(rows.recordOf(context.id(), now), rows, at);
         }
     }
 
@@ -237,6 +215,7 @@ public final class Merger {
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
         private final ThreeWayMerge threeWayMerge;
+        private final KeptEdges keptEdges;
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
         Attempt(Transaction tx, MergeRequest request, MergePreview.Page listing, Target target) {
@@ -253,7 +232,11 @@ public final class Merger {
             rowMapper = schema.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
-            threeWayMerge = new ThreeWayMerge(rowMapper, request, violations, listing);
+            threeWayMerge =
+                    new ThreeWayMerge(rowMapper, schema.before(), request, violations, listing);
+            keptEdges =
+                    new KeptEdges(
+                            new MergeSides(base.state(), ours, theirs, rowMapper), threeWayMerge);
         }
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
@@ -264,11 +247,9 @@ public final class Merger {
             }
             long bytesMax = graphContext.loads().transactionBytes();
             new MergePlan(
-                            base.state(),
-                            theirs,
+                            new MergeSides(base.state(), ours, theirs, rowMapper),
                             changeSet,
                             reader,
-                            rowMapper,
                             threeWayMerge,
                             bytesMax)
                     .apply(changed);
@@ -283,7 +264,7 @@ public final class Merger {
                             base.states(),
                             new ValueOrigins.State(into, oursAt),
                             new ValueOrigins.State(from, tx.stamp()));
-            return sources.of(threeWayMerge.conflicts());
+            return sources.of(keptEdges.explained(threeWayMerge.conflicts()));
         }
 
         private ChangeSetCommit commit() {
@@ -297,7 +278,7 @@ public final class Merger {
         Counts write() {
             base.recordMerge(tx, ours.space());
             schema.write(tx, graphContext, into);
-            return commit().write(MergeCommit.head(request, theirs.head(), schema), true);
+            return commit().write(MergeCommit.head(request, base, theirs.head(), schema), true);
         }
     }
 }

@@ -164,13 +164,16 @@ public final class Restoration {
             }
             MergeRequest merge = merge(request);
             new MergePlan(
-                            MergeBase.State.of(now),
-                            earlier.rows(),
+                            new MergeSides(
+                                    MergeBase.State.of(now), ours, earlier.rows(), rowMapper),
                             changeSet,
                             reader,
-                            rowMapper,
                             new ThreeWayMerge(
-                                    rowMapper, merge, violations, MergePreview.Page.FIRST),
+                                    rowMapper,
+                                    rowMapper.schema(),
+                                    merge,
+                                    violations,
+                                    MergePreview.Page.FIRST),
                             graphContext.loads().transactionBytes())
                     .apply(changed);
         }

@@ -18,6 +18,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -30,6 +31,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +44,12 @@ final class SchemaMerge {
     private final Schema base;
     private final Schema ours;
     private final Schema theirs;
+    private final IntFunction<EntityType> firstVersion;
     private final Map<Integer, NodeType> nodes = new LinkedHashMap<>();
 
-    private SchemaMerge(Schema base, Schema ours, Schema theirs) {
+    private SchemaMerge(
+            Schema base, Schema ours, Schema theirs, IntFunction<EntityType> firstVersion) {
+        this.firstVersion = firstVersion;
         this.base = base;
         this.ours = ours;
         this.theirs = theirs;
@@ -51,12 +58,18 @@ final class SchemaMerge {
     /**
      * The schema that a branch has after a merge.
      *
+     * @param before the schema of the target branch
      * @param fresh whether this is a new version, which must be written
      * @param merged its parent versions
      */
-    record Result(RowMapper rows, boolean fresh, List<Integer> merged) {
+    record Result(Schema before, RowMapper rows, boolean fresh, List<Integer> merged) {
         int version() {
             return rows.schema().version();
+        }
+
+        /** What changes for the target branch. */
+        List<SchemaStep> steps() {
+            return Schemas.compare(before, rows.schema());
         }
 
         /** Whether the branch has another schema. */
@@ -76,7 +89,7 @@ final class SchemaMerge {
                     GraphKeys.branch(graphContext.id(), into.name()),
                     into.withSchema(version()).value(false));
             var space = new BranchKeys(graphContext.id(), into.number());
-            Schema before = graphContext.rows(into.schemaVersion()).schema();
+
             for (TypeRowCodec type : rows.all()) {
                 if (before.find(type.type().number()).isEmpty()) {
                     IndexBackfill.begin(tx, space, type);
@@ -93,13 +106,14 @@ final class SchemaMerge {
             Reader reader, GraphContext graphContext, BranchRecord from, BranchRecord into) {
         int ours = into.schemaVersion();
         int theirs = from.schemaVersion();
+        Schema target = graphContext.rows(ours).schema();
         Set<Integer> known = SchemaVersions.ancestors(reader, graphContext.id(), ours);
         if (known.contains(theirs)) {
-            return new Result(graphContext.rows(ours), false, List.of());
+            return new Result(target, graphContext.rows(ours), false, List.of());
         }
         Set<Integer> common = SchemaVersions.ancestors(reader, graphContext.id(), theirs);
         if (common.contains(ours)) {
-            return new Result(graphContext.rows(theirs), false, List.of());
+            return new Result(target, graphContext.rows(theirs), false, List.of());
         }
         List<Integer> before = List.copyOf(common);
         common.retainAll(known);
@@ -107,8 +121,9 @@ final class SchemaMerge {
         var merge =
                 new SchemaMerge(
                         graphContext.rows(base).schema(),
-                        graphContext.rows(ours).schema(),
-                        graphContext.rows(theirs).schema());
+                        target,
+                        graphContext.rows(theirs).schema(),
+                        number -> firstVersion(graphContext, number));
         int version = SchemaVersions.newest(reader, graphContext.id()) + 1;
         try {
             Schema merged = merge.merged(version);
@@ -117,13 +132,22 @@ final class SchemaMerge {
                     each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
             before.forEach(
                     each -> checkDropped(graphContext.rows(each).schema(), merge.theirs, merged));
-            return new Result(new RowMapper(merged), true, List.of(ours, theirs));
+            return new Result(target, new RowMapper(merged), true, List.of(ours, theirs));
         } catch (BothChanged e) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "'%s' and '%s' both changed %s in the schema: apply one schema to both, then merge"
+                    "'%s' and '%s' both %s, then merge"
                             .formatted(from.name(), into.name(), e.getMessage()));
         }
+    }
+
+    /** A type as it was first declared: the base of two branches that both added it. */
+    private static EntityType firstVersion(GraphContext graphContext, int number) {
+        return IntStream.iterate(1, version -> version + 1)
+                .mapToObj(version -> graphContext.rows(version).schema().find(number))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Checks for index or unique rules that one side has deleted: their entries are outdated. */
@@ -164,7 +188,11 @@ final class SchemaMerge {
         private static final long serialVersionUID = 1;
 
         BothChanged(String part) {
-            super(part, null, false, false);
+            this("changed " + part, "apply one schema to both");
+        }
+
+        BothChanged(String what, String remedy) {
+            super(what + " in the schema: " + remedy, null, false, false);
         }
     }
 
@@ -209,7 +237,7 @@ final class SchemaMerge {
         }
         var a = (NodeType) our.get();
         var b = (NodeType) their.get();
-        var old = (NodeType) base.find(number).orElse(a);
+        var old = (NodeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
         return new NodeType(
                 number,
                 pick(old.name(), a.name(), b.name(), a.name()),
@@ -223,7 +251,7 @@ final class SchemaMerge {
         Optional<EntityType> their = theirs.find(number);
         var a = (EdgeType) our.or(() -> their).orElseThrow();
         var b = (EdgeType) their.orElse(a);
-        var old = (EdgeType) base.find(number).orElse(a);
+        var old = (EdgeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
         return new EdgeType(
                 number,
                 pick(old.name(), a.name(), b.name(), a.name()),
@@ -263,6 +291,12 @@ final class SchemaMerge {
                             ranges(ours, number),
                             ranges(theirs, number),
                             ours.name() + "." + property);
+            boolean addedOnBoth =
+                    base.shape().find(number).isEmpty() && theirs.shape().find(number).isPresent();
+            // a rule of one side has checked no value of the other
+            if (addedOnBoth && !rules(ours, number).equals(rules(theirs, number))) {
+                throw new BothChanged("the rules of %s.%s".formatted(ours.name(), property.name()));
+            }
         }
         List<Constraint> all =
                 merged(
@@ -279,6 +313,15 @@ final class SchemaMerge {
         return List.copyOf(once.values());
     }
 
+    /** The rules that restrict a property. A unique rule counts with the number of its entries. */
+    private static Set<Constraint> rules(EntityType type, int property) {
+        return type.constraints().stream()
+                .filter(each ->
+                        !(each instanceof Constraint.Index) && each.properties().contains(property))
+                .map(each -> each instanceof Constraint.Unique ? each : each.numbered(0))
+                .collect(Collectors.toSet());
+    }
+
     private static List<Constraint> ranges(EntityType type, int property) {
         return type.constraints().stream()
                 .filter(each ->
@@ -290,7 +333,9 @@ final class SchemaMerge {
     private static void refuseTwice(List<String> names, String type) {
         for (int i = 0; i < names.size(); i++) {
             if (names.subList(0, i).contains(names.get(i))) {
-                throw new BothChanged(type + names.get(i));
+                throw new BothChanged(
+                        "have their own " + type + names.get(i),
+                        "give it another name on one of them with @rename_from");
             }
         }
     }

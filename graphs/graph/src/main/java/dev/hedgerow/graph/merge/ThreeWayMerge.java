@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.schema.MergePolicy;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ final class ThreeWayMerge {
     private static final String OTHER_CHOICE = "choose ours, theirs or a value";
 
     private final RowMapper rowMapper;
+    private final Schema target;
     private final Map<String, Resolution> resolutions;
     private final @Nullable Resolution otherwise;
     private final Violations violations;
@@ -40,12 +42,18 @@ final class ThreeWayMerge {
     private @Nullable String last;
     private long total;
 
+    /**
+     * @param target the schema of the target branch. Its merge policies apply, so that the merged
+     *     branch cannot resolve its own conflicts.
+     */
     ThreeWayMerge(
             RowMapper rowMapper,
+            Schema target,
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
         this.rowMapper = rowMapper;
+        this.target = target;
         this.resolutions = request.resolutions();
         this.otherwise = request.otherwise().orElse(null);
         this.violations = violations;
@@ -101,6 +109,23 @@ final class ThreeWayMerge {
                 conflicts.pollLastEntry();
             }
         }
+    }
+
+    /** Whether {@link #merge} would return a row. Records no conflict. */
+    boolean exists(RowVersions row) {
+        boolean ours = row.ours() != null;
+        if (ours == (row.theirs() != null) || Objects.equals(row.theirs(), row.base())) {
+            return ours;
+        }
+        if (Objects.equals(row.ours(), row.base())) {
+            return !ours;
+        }
+        String id = rowMapper.key(row.ref()).toString();
+        return switch (choice(id, () -> digest(row, RowVersions.WHOLE_ROW))) {
+            case Resolution.Theirs _ -> !ours;
+            case Resolution.Base _ -> true;
+            case null, default -> ours;
+        };
     }
 
     /** The merged row. In a conflict, it has our value. */
@@ -159,8 +184,13 @@ final class ThreeWayMerge {
         EntityKey key = rowMapper.key(row.ref());
         String id = key + "." + property.name();
         Resolution.Choice choice = choice(id, () -> digest(row, property.number()));
-        if (choice == null && property.merge() != MergePolicy.MANUAL) {
-            return MergedValue.of(property.merge(), values.ours(), values.theirs());
+        MergePolicy policy =
+                target.find(row.ref().type())
+                        .flatMap(type -> type.shape().find(property.number()))
+                        .map(Property::merge)
+                        .orElse(MergePolicy.MANUAL);
+        if (choice == null && policy != MergePolicy.MANUAL) {
+            return MergedValue.of(policy, values.ours(), values.theirs());
         }
         return switch (choice) {
             case null -> {

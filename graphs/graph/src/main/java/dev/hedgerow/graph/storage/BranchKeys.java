@@ -159,6 +159,15 @@ public final class BranchKeys {
         return root.with("m", from);
     }
 
+    /** Records that the other branch got commits of this one, by a merge or as its fork. */
+    public Key successor(long other) {
+        return key(root.with("s", other));
+    }
+
+    public KeyRange successors() {
+        return range("s");
+    }
+
     /** The last merges from all other branches. */
     public KeyRange merges() {
         return range("m");

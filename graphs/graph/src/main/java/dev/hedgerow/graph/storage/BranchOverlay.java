@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -107,5 +108,26 @@ public final class BranchOverlay {
         return get(BranchKeys::head)
                 .map(entry -> entry.tuple().stamp(0))
                 .orElseThrow(() -> HedgerowException.of(Failure.CORRUPT, "A branch has no head"));
+    }
+
+    /**
+     * The row of the branch in this state. A state can be older than its branch, when the name was
+     * free or belonged to another branch; it then has the schema of its newest commit.
+     *
+     * @param later the row at a later time
+     */
+    public BranchRecord recordOf(GraphId graph, BranchRecord later) {
+        return BranchRecord.find(layers.getFirst().reader(), graph, later.name())
+                .filter(then -> then.number() == later.number())
+                .or(() ->
+                        newestCommit(later.name())
+                                .map(commit -> later.withSchema(commit.schemaVersion())))
+                .orElse(later);
+    }
+
+    private Optional<Commit> newestCommit(String branch) {
+        return get(BranchKeys::head)
+                .flatMap(head -> get(space -> space.commit(head.tuple().stamp(0))))
+                .map(entry -> CommitCodec.decode(branch, entry));
     }
 }

@@ -16,7 +16,6 @@ import java.util.Optional;
  *
  * @param number never used again in the graph
  * @param ancestors the parent first, then its parent, up to main
- * @param isProtected whether only merges of reviews change it
  */
 public record BranchRecord(
         String name,
@@ -25,7 +24,7 @@ public record BranchRecord(
         String actor,
         CommitTimestamp created,
         List<Ancestor> ancestors,
-        boolean isProtected) {
+        Branch.Rules rules) {
     /** The maximum depth of nested branches. A read can look in each of them. */
     public static final int DEPTH_MAX = 16;
 
@@ -63,7 +62,12 @@ public record BranchRecord(
                 created,
                 actor,
                 schemaVersion,
-                isProtected);
+                rules);
+    }
+
+    /** Whether the branch reads the rows of the other one as a layer. */
+    public boolean descendsFrom(long branch) {
+        return ancestors.stream().anyMatch(ancestor -> ancestor.branch() == branch);
     }
 
     /** The name of this branch or one of its ancestors, as it was at the fork. */
@@ -77,12 +81,12 @@ public record BranchRecord(
 
     /** The same branch with another schema version. */
     public BranchRecord withSchema(int version) {
-        return new BranchRecord(name, number, version, actor, created, ancestors, isProtected);
+        return new BranchRecord(name, number, version, actor, created, ancestors, rules);
     }
 
-    /** The same branch with or without protection. */
-    public BranchRecord withProtection(boolean protect) {
-        return new BranchRecord(name, number, schemaVersion, actor, created, ancestors, protect);
+    /** The same branch with other rules. */
+    public BranchRecord withRules(Branch.Rules next) {
+        return new BranchRecord(name, number, schemaVersion, actor, created, ancestors, next);
     }
 
     /** The stored value. For a new branch, the commit fills in the timestamp of the creation. */
@@ -97,7 +101,9 @@ public record BranchRecord(
                 actor,
                 fresh ? Tuple.COMMIT_STAMP : created,
                 forks,
-                isProtected);
+                rules.isProtected(),
+                rules.allowsSelfMerge(),
+                rules.isPrivate());
     }
 
     public static BranchRecord decode(String name, Tuple value) {
@@ -113,7 +119,7 @@ public record BranchRecord(
                 value.string(2),
                 value.stamp(3),
                 ancestors,
-                value.bool(5));
+                new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)));
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND. */

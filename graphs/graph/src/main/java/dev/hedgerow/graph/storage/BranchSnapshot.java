@@ -65,8 +65,8 @@ public final class BranchSnapshot implements AutoCloseable {
             Snapshot below = keep(snapshots, graphContext.store().snapshot(upTo));
             layers.add(new Layer(new BranchKeys(graphContext.id(), ancestor.branch()), below));
         }
-        BranchRecord then = BranchRecord.find(top, graphContext.id(), branch.name()).orElse(branch);
-        return new BranchSnapshot(then, new BranchOverlay(layers), snapshots);
+        var overlay = new BranchOverlay(layers);
+        return new BranchSnapshot(overlay.recordOf(graphContext.id(), branch), overlay, snapshots);
     }
 
     private static Snapshot keep(List<Snapshot> snapshots, Snapshot snapshot) {

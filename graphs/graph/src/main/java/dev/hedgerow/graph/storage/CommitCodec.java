@@ -46,8 +46,8 @@ public final class CommitCodec {
     /**
      * The properties of a commit without its changes.
      *
-     * @param settled whether it is a merge that can have kept a row against the other branch. No
-     *     log has such a row among the changes.
+     * @param settled whether it is a merge that can have kept a row against a commit that it
+     *     brings. No retained log need have such a row among the changes.
      */
     public record Head(
             String actor,

@@ -64,7 +64,16 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "bc");
     }
 
-    /** A deleted branch that can still have rows. */
+    /** A deleted branch that is retained, because it can still be a merge base. */
+    public static Key detachedBranch(GraphId graph, long branch) {
+        return GRAPH.key(graph.value(), "bk", branch);
+    }
+
+    public static KeyRange detachedBranches(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bk"));
+    }
+
+    /** A deleted branch whose rows are yet to be removed. */
     public static Key deletedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bd", branch);
     }

@@ -49,12 +49,16 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
             return this;
         }
         var keys = new BranchKeys(graph, branch.number());
-        CommitTimestamp until =
-                now.scan(keys.log().after(keys.commit(at)), 1, Reader.Direction.ASCENDING).stream()
-                        .findFirst()
-                        .map(next -> new CommitTimestamp(next.stamp().value() - 1))
-                        .orElse(now.stamp());
+        CommitTimestamp until = unchangedUntil(now, keys, at);
         return horizon.isAfter(until) ? this : new ResolvedView(branch, until);
+    }
+
+    /** The last timestamp at which the branch has the state that it has at the given one. */
+    public static CommitTimestamp unchangedUntil(Reader now, BranchKeys keys, CommitTimestamp at) {
+        return now.scan(keys.log().after(keys.commit(at)), 1, Reader.Direction.ASCENDING).stream()
+                .findFirst()
+                .map(next -> new CommitTimestamp(next.stamp().value() - 1))
+                .orElse(now.stamp());
     }
 
     private static ResolvedView exact(Reader now, GraphId graph, ViewAddress address, Clock clock) {

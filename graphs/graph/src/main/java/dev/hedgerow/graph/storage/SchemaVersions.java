@@ -89,11 +89,6 @@ public final class SchemaVersions {
                 .orElseThrow();
     }
 
-    /** Whether the version descends from the other one. */
-    public static boolean descends(Reader reader, GraphId graph, int version, int from) {
-        return ancestors(reader, graph, version).contains(from);
-    }
-
     /** The version and all its ancestors. */
     public static Set<Integer> ancestors(Reader reader, GraphId graph, int version) {
         var ancestors = new TreeSet<Integer>();

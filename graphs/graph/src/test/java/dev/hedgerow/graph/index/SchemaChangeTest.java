@@ -252,7 +252,7 @@ class SchemaChangeTest {
                     test.node(RowOperation.DEFAULT, "Cat", "name", "tom"));
 
             assertThat(test.graph.previewMerge("dev", Branch.MAIN).violations()).isEmpty();
-            assertThat(test.graph.previewSchemaMerge("dev", Branch.MAIN))
+            assertThat(test.graph.previewMerge("dev", Branch.MAIN).schemaSteps())
                     .extracting(SchemaStep::toString)
                     .contains("add Person.b: I32?")
                     .anyMatch(step -> step.contains("Cat"))
@@ -371,7 +371,7 @@ class SchemaChangeTest {
             test.commitTo("dev", test.person("bob", "a", "x"));
 
             assertThatThrownBy(() -> test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
-                    .hasMessageContaining("both changed Person.a in the schema");
+                    .hasMessageContaining("both have their own Person.a in the schema");
         }
     }
 

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,23 +26,33 @@ final class RowDefinitionDiff {
     private final SchemaDiffResult schemaDiffResult;
     private final Map<Integer, Integer> moved = new HashMap<>();
     private final Set<Integer> kept = new HashSet<>();
+    private final List<EntityType> versions;
+    private final boolean byNumber;
     private int nextProperty;
     private int nextConstraint;
 
     /**
-     * @param taken numbers that the type has used on other branches
+     * @param versions of the type on all branches, oldest first
+     * @param byNumber whether {@code after} has its numbers already; otherwise names identify its
+     *     properties
      */
     RowDefinitionDiff(
             EntityType before,
             EntityType after,
-            RowDefinition.NextNumbers taken,
+            List<EntityType> versions,
+            boolean byNumber,
             SchemaDiffResult schemaDiffResult) {
         this.before = before;
         this.after = after;
         this.schemaDiffResult = schemaDiffResult;
-        RowDefinition.NextNumbers own = before.shape().next();
-        this.nextProperty = Math.max(own.property(), taken.property());
-        this.nextConstraint = Math.max(own.constraint(), taken.constraint());
+        this.versions = versions;
+        this.byNumber = byNumber;
+        RowDefinition.NextNumbers next =
+                versions.stream()
+                        .map(type -> type.shape().next())
+                        .reduce(before.shape().next(), RowDefinition.NextNumbers::max);
+        this.nextProperty = next.property();
+        this.nextConstraint = next.constraint();
     }
 
     /** The new definition with the numbers of the old one. */
@@ -77,9 +88,12 @@ final class RowDefinitionDiff {
     }
 
     private Property property(Property requested) {
-        Optional<Property> same = before.property(requested.name());
+        Optional<Property> same =
+                byNumber
+                        ? before.shape().find(requested.number())
+                        : before.property(requested.name());
         Optional<Property> old =
-                same.isPresent()
+                byNumber || same.isPresent()
                         ? same
                         : SchemaDiff.renamedFrom(requested.annotations())
                                 .filter(name -> after.property(name).isEmpty())
@@ -94,7 +108,13 @@ final class RowDefinitionDiff {
     }
 
     private Property added(Property requested) {
-        Property numbered = PartNumbers.with(requested, nextProperty++, requested.defaultValue());
+        Property numbered =
+                byNumber
+                        ? requested
+                        : PartNumbers.with(
+                                requested,
+                                twin(requested).orElseGet(() -> nextProperty++),
+                                requested.defaultValue());
         if (requested.isRequired()) {
             schemaDiffResult.refuse(
                     after.name() + "." + requested.name(),
@@ -104,6 +124,36 @@ final class RowDefinitionDiff {
         }
         schemaDiffResult.step(new SchemaStep.AddProperty(after, numbered));
         return numbered;
+    }
+
+    /**
+     * The number of the property that another branch has added with this name, and with the same
+     * meaning of stored rows. With it, a merge of the branches finds one property.
+     */
+    private Optional<Integer> twin(Property requested) {
+        var newest = new LinkedHashMap<Integer, Property>();
+        versions.forEach(
+                type -> type.properties().forEach(each -> newest.put(each.number(), each)));
+        return newest.values().stream()
+                .filter(other -> before.shape().find(other.number()).isEmpty())
+                .filter(other -> other.name().equals(requested.name()))
+                .filter(other -> other.type().equals(requested.type()))
+                .filter(other -> other.filler().equals(requested.defaultValue()))
+                .map(Property::number)
+                .findFirst();
+    }
+
+    /**
+     * The number of the equal rule on another branch. Only for a rule of a new property: this
+     * branch can have outdated entries of any other.
+     */
+    private Optional<Integer> twin(Constraint requested) {
+        return versions.stream()
+                .filter(_ -> !kept.containsAll(requested.properties()))
+                .flatMap(type -> type.constraints().stream())
+                .filter(other -> other.numbered(ANY).equals(requested.numbered(ANY)))
+                .map(Constraint::number)
+                .findFirst();
     }
 
     private void changed(Property old, Property now) {
@@ -170,7 +220,8 @@ final class RowDefinitionDiff {
                 still.add(same.get().number());
                 result.add(same.get());
             } else {
-                result.add(added(now.numbered(nextConstraint++), requested.of(after)));
+                int number = twin(now).orElseGet(() -> nextConstraint++);
+                result.add(added(now.numbered(number), requested.of(after)));
             }
         }
         for (Constraint old : before.constraints()) {
@@ -186,7 +237,9 @@ final class RowDefinitionDiff {
             schemaDiffResult.step(new SchemaStep.AddIndex(after, index, words));
         } else if (before.constraints().stream().anyMatch(old -> implies(old, now))) {
             schemaDiffResult.step(new SchemaStep.RelaxConstraint(after, now, words));
-        } else if (!isAboutNewOnly(now)) {
+        } else if (byNumber || isAboutNewOnly(now)) {
+            schemaDiffResult.step(new SchemaStep.AddRule(after, now, words));
+        } else {
             schemaDiffResult.refuse(
                     after.name(),
                     "a new rule needs a check of all rows: " + words,

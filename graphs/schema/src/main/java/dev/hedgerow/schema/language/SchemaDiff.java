@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Plans the migration from one schema to another, type by type. */
 public final class SchemaDiff {
@@ -28,9 +30,16 @@ public final class SchemaDiff {
     private final Map<String, NodeType> nodes = new LinkedHashMap<>();
     private final List<EdgeType> edges = new ArrayList<>();
     private final Set<Integer> kept = new HashSet<>();
+    private final boolean byNumber;
     private int nextNumber;
 
-    private SchemaDiff(Schema current, Schema requested, List<Schema> versions, Drops drops) {
+    private SchemaDiff(
+            Schema current,
+            Schema requested,
+            List<Schema> versions,
+            Drops drops,
+            boolean byNumber) {
+        this.byNumber = byNumber;
         this.current = current;
         this.wanted = requested;
         this.versions = versions;
@@ -41,11 +50,18 @@ public final class SchemaDiff {
     /**
      * See {@link dev.hedgerow.schema.Schemas#evolve}.
      *
-     * @param versions all schemas of the graph, on any branch; their numbers are not used again
+     * @param versions all schemas of the graph, on any branch, oldest first
      */
     public static SchemaPlan plan(
             Schema current, Schema requested, List<Schema> versions, Drops drops) {
-        return new SchemaDiff(current, requested, versions, drops).plan();
+        return new SchemaDiff(current, requested, versions, drops, false).plan();
+    }
+
+    /** See {@link dev.hedgerow.schema.Schemas#compare}. */
+    public static List<SchemaStep> compare(Schema before, Schema after) {
+        var diff = new SchemaDiff(before, after, List.of(before), Drops.ALLOWED, true);
+        var _ = diff.plan();
+        return List.copyOf(diff.schemaDiffResult.steps());
     }
 
     private SchemaPlan plan() {
@@ -73,7 +89,13 @@ public final class SchemaDiff {
     private void node(NodeType type) {
         Optional<NodeType> before = before(type, current::node, wanted::node);
         if (before.isEmpty()) {
-            NodeType added = PartNumbers.with(type, nextNumber++, type.shape());
+            Optional<EntityType> twin =
+                    twin(
+                            type,
+                            other ->
+                                    other instanceof NodeType node
+                                            && node.interfaces().equals(type.interfaces()));
+            NodeType added = PartNumbers.with(type, number(type, twin), twin.orElse(type).shape());
             schemaDiffResult.step(new SchemaStep.AddType(added));
             nodes.put(type.name(), added);
             return;
@@ -88,7 +110,16 @@ public final class SchemaDiff {
     private void edge(EdgeType type) {
         Optional<EdgeType> before = before(type, current::edge, wanted::edge);
         if (before.isEmpty()) {
-            EdgeType added = PartNumbers.with(type, nextNumber++, type.shape(), nodes);
+            EdgeType linked = PartNumbers.with(type, type.number(), type.shape(), nodes);
+            Optional<EntityType> twin =
+                    twin(
+                            type,
+                            other ->
+                                    other instanceof EdgeType edge
+                                            && edge.rules().equals(type.rules())
+                                            && haveSameEnds(edge, linked));
+            EdgeType added =
+                    PartNumbers.with(type, number(type, twin), twin.orElse(type).shape(), nodes);
             schemaDiffResult.step(new SchemaStep.AddType(added));
             needs(added.outgoing(), added.from(), added);
             needs(added.incoming(), added.to(), added);
@@ -99,6 +130,40 @@ public final class SchemaDiff {
         EdgeType after = PartNumbers.with(type, before.get().number(), shape, nodes);
         rules(before.get(), after);
         edges.add(after);
+    }
+
+    /**
+     * The equal type that another branch has added. With its numbers, a merge of the branches finds
+     * one type, and not two of the same name.
+     */
+    private Optional<EntityType> twin(EntityType type, Predicate<EntityType> sameKind) {
+        return versions.stream()
+                .flatMap(version ->
+                        Stream.<EntityType>concat(
+                                version.node(type.name()).stream(),
+                                version.edge(type.name()).stream()))
+                .filter(other -> current.find(other.number()).isEmpty() && sameKind.test(other))
+                .filter(other -> {
+                    var differences = new SchemaDiffResult(Drops.REFUSED);
+                    var _ =
+                            new RowDefinitionDiff(other, type, List.of(), false, differences)
+                                    .shape();
+                    return other.annotations().equals(type.annotations())
+                            && differences.steps().isEmpty()
+                            && differences.refusals().isEmpty();
+                })
+                .findFirst();
+    }
+
+    private int number(EntityType added, Optional<EntityType> twin) {
+        return byNumber
+                ? added.number()
+                : twin.map(EntityType::number).orElseGet(() -> nextNumber++);
+    }
+
+    private static boolean haveSameEnds(EdgeType one, EdgeType other) {
+        return one.from().number() == other.from().number()
+                && one.to().number() == other.to().number();
     }
 
     /** Reports a new edge type that requires edges, which existing nodes do not have. */
@@ -113,10 +178,7 @@ public final class SchemaDiff {
     }
 
     private void rules(EdgeType before, EdgeType after) {
-        boolean moved =
-                before.from().number() != after.from().number()
-                        || before.to().number() != after.to().number();
-        if (moved) {
+        if (!haveSameEnds(before, after)) {
             schemaDiffResult.refuse(
                     after.name(), "its edges would connect other types", "add another type");
         }
@@ -149,12 +211,11 @@ public final class SchemaDiff {
         if (!before.annotations().equals(after.annotations())) {
             schemaDiffResult.step(new SchemaStep.ChangeNotes(after.name()));
         }
-        RowDefinition.NextNumbers taken =
+        List<EntityType> others =
                 versions.stream()
                         .flatMap(version -> version.find(before.number()).stream())
-                        .map(type -> type.shape().next())
-                        .reduce(RowDefinition.NextNumbers.FIRST, RowDefinition.NextNumbers::max);
-        return new RowDefinitionDiff(before, after, taken, schemaDiffResult).shape();
+                        .toList();
+        return new RowDefinitionDiff(before, after, others, byNumber, schemaDiffResult).shape();
     }
 
     /**
@@ -163,6 +224,9 @@ public final class SchemaDiff {
      */
     private <T extends EntityType> Optional<T> before(
             T type, Function<String, Optional<T>> old, Function<String, Optional<T>> still) {
+        if (byNumber) {
+            return current.find(type.number()).map(EntityType::name).flatMap(old);
+        }
         Optional<T> same = old.apply(type.name());
         return same.isPresent()
                 ? same

@@ -240,7 +240,7 @@ class EvolutionTest {
     @Test
     void ruleOfANewPropertyNeedsNoCheck() {
         assertThat(steps(PEOPLE.replace("age: I32?", "nick: String? @unique age: I32?")))
-                .containsExactly("add Person.nick: String?");
+                .containsExactly("add Person.nick: String?", "add @unique of Person.nick");
         assertThat(refused(PEOPLE.replace("age: I32?", "n: I32? @unique @default(5) age: I32?")))
                 .hasSize(1);
     }

@@ -130,6 +130,15 @@ public final class Call {
         return content.json(type);
     }
 
+    /** Refuses a body other than an empty object, for a route that takes none. */
+    public void requireNoFields() {
+        if (hasBody()) {
+            var _ = content.json(NoFields.class);
+        }
+    }
+
+    record NoFields() {}
+
     /** The bytes of a JSON body, for callers that parse it themselves. */
     public byte[] bytes() {
         return content.bytes();

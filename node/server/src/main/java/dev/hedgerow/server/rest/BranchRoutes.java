@@ -93,6 +93,7 @@ final class BranchRoutes {
                                         graph,
                                         call.parameter("branch"),
                                         body.isProtected(),
+                                        body.allowSelfMerge().orElse(false),
                                         call.key())));
     }
 
@@ -114,6 +115,8 @@ final class BranchRoutes {
                         Optional.empty(),
                         Optional.empty(),
                         false,
+                        false,
+                        Optional.empty(),
                         0,
                         0,
                         Optional.empty(),

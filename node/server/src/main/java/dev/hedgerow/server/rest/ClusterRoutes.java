@@ -117,6 +117,7 @@ final class ClusterRoutes {
 
     private Reply createToken(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
         var created = cluster().createToken(principal);
         return Reply.json(
                 201,

@@ -181,15 +181,14 @@ final class ImportRoutes {
     private Schema export(Principal principal, String graph, Path file) {
         try (var writer =
                 new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
-            var commit =
-                    restContext
-                            .useCases()
-                            .rows()
-                            .export(principal, graph, ViewAddress.MAIN, writer);
+            var rows = restContext.useCases().rows();
+            // the import changes the head, whatever is released
+            var head = rows.pin(principal, graph, ViewAddress.MAIN, false);
+            rows.export(principal, graph, head, writer);
             return restContext
                     .useCases()
                     .schemas()
-                    .show(principal, graph, new ViewAddress.AtCommit(commit), false)
+                    .show(principal, graph, head.address(), false)
                     .schema();
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The rows of %s cannot be written".formatted(graph));

@@ -96,6 +96,7 @@ final class OperationRoutes {
 
     private Reply cancel(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
         return Reply.json(
                 202, OperationViews.seen(operations().cancel(principal, id(call), call.key())));
     }
@@ -103,6 +104,7 @@ final class OperationRoutes {
     /** Starts a new operation with the request of one that has failed. */
     private Reply retry(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
         return Reply.json(
                 202, OperationViews.seen(operations().retry(principal, id(call), call.key())));
     }

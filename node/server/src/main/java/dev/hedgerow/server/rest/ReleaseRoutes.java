@@ -65,12 +65,15 @@ final class ReleaseRoutes {
                                         action,
                                         body.commit().map(GraphUseCases::commit),
                                         new ReleaseUseCases.Options(
-                                                call.key(), LockRoutes.token(call)))));
+                                                call.key(),
+                                                LockRoutes.token(call),
+                                                body.reason()))));
     }
 
     private Reply warm(Call call) {
         Principal principal =
                 restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "warm");
+        call.requireNoFields();
         OperationId operation =
                 restContext
                         .useCases()

@@ -116,6 +116,9 @@ public final class RestContext {
     Principal caller(Call call) {
         Principal principal = authenticated(call);
         charge(call, principal);
+        if (call.method().equals("GET") || call.method().equals("DELETE")) {
+            call.requireNoFields();
+        }
         return principal;
     }
 

@@ -194,6 +194,7 @@ final class ReviewRoutes {
         var request =
                 new MergeUseCases.ReviewMerge(
                         MergeRoutes.heads(body.ifFrom(), body.ifInto()),
+                        body.ifDecisions(),
                         body.message(),
                         body.reason(),
                         call.key());
@@ -212,6 +213,7 @@ final class ReviewRoutes {
 
     private Reply undo(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
         return Reply.json(
                 201,
                 ReviewViews.review(

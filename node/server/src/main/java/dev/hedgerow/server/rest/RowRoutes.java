@@ -161,23 +161,17 @@ final class RowRoutes {
         ViewAddress at = RestContext.at(call);
         // the header names the commit, because the head of the branch can change during the
         // export
-        CommitTimestamp commit =
-                restContext.useCases().schemas().show(principal, graph, at, false).commit();
+        var pinned = rows.pin(principal, graph, at, true);
         return Reply.lines(
                         lines -> {
                             try (var writer =
                                     new RowWriter(
                                             new Lines(lines, () -> restContext.authenticated(call)),
                                             "export")) {
-                                var _ =
-                                        rows.export(
-                                                principal,
-                                                graph,
-                                                new ViewAddress.AtCommit(commit),
-                                                writer);
+                                rows.export(principal, graph, pinned, writer);
                             }
                         })
-                .with("Hedgerow-Commit", commit.toString());
+                .with("Hedgerow-Commit", pinned.commit().toString());
     }
 
     private Reply diff(Call call) {

@@ -566,7 +566,7 @@ paths:
       description: |
         Merges the branch with the stored decisions. The checks of `into` run on exactly what is merged. If one fails, the
         merge is refused with `check_failed`, unless the request gives a reason, which needs the right to administer and
-        is recorded in the commit.
+        is recorded in the commit. Commits or decisions that the request does not prove to have seen give `precondition_failed`.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MergeReview"}}}}
       responses:
@@ -695,7 +695,7 @@ paths:
       tags: [cypher]
       operationId: changeRelease
       description: |
-        `promote` pins a commit: readers of the branch see it until the next change. `rollback` returns them to the
+        `promote` pins a commit that passes the checks: readers of the branch see it until the next change. `rollback` returns them to the
         release before. `follow` lets them see the newest commit again. Running queries finish on their commit.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/lockToken"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRelease"}}}}
@@ -1276,7 +1276,7 @@ components:
     Branch:
       description: "A branch and its head. Every branch except the first has its parent and the commit at which it starts."
       type: object
-      required: [graph, name, commit, protected, ahead, behind, may]
+      required: [graph, name, commit, protected, allowSelfMerge, ahead, behind, may]
       properties:
         graph: {type: string}
         name: {type: string}
@@ -1285,6 +1285,8 @@ components:
         createdAt: {type: string, format: date-time}
         forkedAt: {type: string, description: "The commit of the parent at which the branch starts"}
         protected: {type: boolean, description: "Whether only merges of reviews change it"}
+        allowSelfMerge: {type: boolean, description: "Whether authors may merge their own reviews although it is protected"}
+        owner: {type: string, description: "Among tokens with a branch prefix, the only one that may change it"}
         ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 1,000"}
         behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 1,000"}
         last: {$ref: "#/components/schemas/Commit", description: "Its newest commit"}
@@ -1324,6 +1326,7 @@ components:
       required: [protected]
       properties:
         protected: {type: boolean}
+        allowSelfMerge: {type: boolean, default: false, description: "Whether authors may merge their own reviews into the protected branch"}
       additionalProperties: false
     ChangeGraphs:
       description: "A request to change the schemas of many graphs."
@@ -1351,6 +1354,7 @@ components:
         action: {type: string, enum: [promote, rollback, follow], description: "`promote`, `rollback` or `follow`"}
         branch: {type: string, description: "`main` when absent"}
         commit: {type: string, description: "For `promote`; the newest one when absent"}
+        reason: {type: string, maxLength: 1000, description: "Why the commit is promoted although a check fails; needs the right to administer"}
       additionalProperties: false
     ChangeSchema:
       description: "A request to change a schema."
@@ -1936,8 +1940,9 @@ components:
       description: "A request to merge the branch of a review."
       type: object
       properties:
-        ifFrom: {type: string, description: "The merge is refused if `from` has another head"}
+        ifFrom: {type: string, description: "The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits."}
         ifInto: {type: string, description: "The merge is refused if `into` has another head"}
+        ifDecisions: {type: string, description: "The merge is refused if the decisions have another digest. Required if someone else has made one of them."}
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
       additionalProperties: false
@@ -2063,6 +2068,7 @@ components:
         actor: {type: string, description: "Who promoted it"}
         since: {type: string, format: date-time}
         previous: {type: string, description: "The commit that a rollback returns to"}
+        reason: {type: string, description: "Why it was promoted although a check fails"}
     Placement:
       description: "The volume and the instance of a graph's projection."
       type: object
@@ -2327,7 +2333,7 @@ components:
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
         returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
-        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended or a branch was deleted, while the node is too busy, and for the last reviews of a list that takes long."}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and for the last reviews of a list that takes long."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it was closed without a merge"}
@@ -2353,14 +2359,17 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, counts, openConflicts, violations, failedChecks, schema, brokenQueries]
+      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, changedChecks, schema, brokenQueries]
       properties:
         fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
+        decisions: {type: string, description: "A digest of the stored decisions, empty without any; send it as `ifDecisions`"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}
+        changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes"}
+        objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
     ReviewPage:

@@ -1,5 +1,6 @@
 package dev.hedgerow.service.access;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -112,11 +113,55 @@ public final class Authorizer {
      * A graph for a write to a branch.
      *
      * @throws HedgerowException as {@link #graph(Principal, AccessLevel, String, String)};
-     *     FORBIDDEN for a branch outside the caller's scope
+     *     FORBIDDEN for a branch outside the caller's scope, or a private one of another actor
      */
     public Graph branch(Principal principal, String what, String nameOrId, String branch) {
         Graph graph = graph(principal, AccessLevel.WRITE, what, nameOrId);
         checkBranch(principal, what, branch);
+        if (principal.scope().branches().isPresent()) {
+            checkOwner(principal, what, graph.branch(branch));
+        }
+        return graph;
+    }
+
+    /** Whether the caller's right and scope include a branch, whatever its protection. */
+    public static boolean mayWrite(Principal principal, Branch branch) {
+        return principal.right().includes(AccessLevel.WRITE)
+                && principal.scope().includesBranch(branch.name())
+                && !belongsToAnother(principal, branch);
+    }
+
+    /** Tokens that share a branch prefix do not share the branches that they create. */
+    private static boolean belongsToAnother(Principal principal, Branch branch) {
+        return principal.scope().branches().isPresent()
+                && branch.rules().isPrivate()
+                && !branch.actor().equals(principal.actor());
+    }
+
+    private static void checkOwner(Principal principal, String what, Branch branch) {
+        if (belongsToAnother(principal, branch)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own"
+                            .formatted(principal.actor(), what, branch.name(), branch.actor()),
+                    Map.of("actor", principal.actor(), "branch", branch.name()));
+        }
+    }
+
+    /**
+     * A graph for a change of what the readers of a branch see, without a commit.
+     *
+     * @throws HedgerowException as {@link #branch}; FORBIDDEN for a protected branch without the
+     *     right to administer
+     */
+    public Graph publish(Principal principal, String what, String nameOrId, String branch) {
+        Graph graph = branch(principal, what, nameOrId, branch);
+        if (graph.isProtected(branch)) {
+            check(
+                    principal,
+                    AccessLevel.ADMINISTER,
+                    "%s while '%s' is protected".formatted(what, branch));
+        }
         return graph;
     }
 

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -16,12 +17,11 @@ import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.service.GraphQueryUseCases.Kind;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -32,10 +32,19 @@ import java.util.function.Supplier;
 public final class ReviewEffects {
     private static final int KEPT_MAX = 1_000;
 
-    private static final MergePreview.Page COUNTS =
-            new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty());
+    /** Of a merge that is too large for memory, only the changes of saved queries are listed. */
+    private static final MergePreview.Page QUERIES =
+            new MergePreview.Page(
+                    new Difference.Selection(
+                            Optional.of(Schema.QUERIES),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Integer.MAX_VALUE),
+                    0,
+                    Optional.empty());
 
     private final Queries queries;
+    private final Checks checks;
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Key, Kept> kept =
@@ -43,9 +52,15 @@ public final class ReviewEffects {
 
     private record Key(GraphId graph, String review) {}
 
-    private record Kept(Map<String, MergeRequest.Resolution> resolutions, Effect effect) {}
+    private record Kept(MergeRequest merge, Effect effect) {
+        boolean hasResolutionsOf(MergeRequest other) {
+            return merge.resolutions().equals(other.resolutions())
+                    && merge.otherwise().equals(other.otherwise());
+        }
+    }
 
-    public ReviewEffects(Queries queries) {
+    public ReviewEffects(Queries queries, Checks checks) {
+        this.checks = checks;
         this.queries = queries;
     }
 
@@ -57,14 +72,24 @@ public final class ReviewEffects {
             CommitTimestamp into = graph.head(merge.into());
             Optional<Effect> known =
                     Optional.ofNullable(kept.getIfPresent(key))
-                            .filter(each -> each.resolutions().equals(merge.resolutions()))
+                            .filter(each -> each.hasResolutionsOf(merge))
                             .map(Kept::effect)
                             .filter(each -> each.from().equals(from) && each.into().equals(into));
             if (known.isPresent()) {
                 return known;
             }
-            Effect effect = compute(graph, merge);
-            kept.put(key, new Kept(merge.resolutions(), effect));
+            Effect effect;
+            try {
+                effect = compute(graph, merge);
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.WRONG_STATE && e.failure() != Failure.HISTORY_GONE) {
+                    throw e;
+                }
+                // with the earlier heads: newer ones could be mergeable, and no check has run on
+                // them
+                effect = refused(from, into, e);
+            }
+            kept.put(key, new Kept(merge, effect));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -87,48 +112,40 @@ public final class ReviewEffects {
     }
 
     private Effect compute(Graph graph, MergeRequest merge) {
-        List<SchemaStep> schema;
-        try {
-            schema = graph.previewSchemaMerge(merge.from(), merge.into());
-        } catch (HedgerowException e) {
-            if (e.failure() == Failure.WRONG_STATE) {
-                return refused(graph, merge, e);
-            }
-            throw e;
-        }
         Optional<Comparison.Versions> versions = versions(graph, merge);
         MergePreview preview =
                 versions.flatMap(Comparison.Versions::merge)
-                        .orElseGet(() -> graph.previewMerge(merge, COUNTS));
-        List<SavedQuery> queriesOfGraph = GraphQueries.all(graph, preview.into());
-        List<String> failed =
-                queriesOfGraph.stream()
-                        .filter(query -> query.kind() == Kind.CHECK)
-                        .filter(query ->
-                                versions.map(each -> fails(graph, each, query)).orElse(true))
-                        .map(SavedQuery::name)
-                        .toList();
+                        .orElseGet(() -> graph.previewMerge(merge, QUERIES));
+        List<SchemaStep> schema = preview.schemaSteps();
+        List<SavedQuery> queriesOfGraph =
+                GraphQueries.all(graph, new ViewAddress.Head(merge.into()), preview.into());
         return new Effect(
                 preview.from(),
                 preview.into(),
                 preview.counts(),
                 preview.inConflict(),
                 preview.violations(),
-                failed,
+                checks.failed(graph, versions, queriesOfGraph),
+                preview.changes().stream()
+                        .flatMap(change -> GraphQueries.changedCheck(change).stream())
+                        .toList(),
                 schema,
                 versions.filter(_ -> !schema.isEmpty())
                         .map(each -> broken(graph, each, queriesOfGraph))
                         .orElse(List.of()));
     }
 
-    /** Both branches changed the same part of the schema, so nothing else can be computed. */
-    private static Effect refused(Graph graph, MergeRequest merge, HedgerowException reason) {
+    /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */
+    private static Effect refused(
+            CommitTimestamp from, CommitTimestamp into, HedgerowException reason) {
+        String place = reason.failure() == Failure.WRONG_STATE ? "schema" : "history";
         return new Effect(
-                graph.head(merge.from()),
-                graph.head(merge.into()),
+                from,
+                into,
                 Counts.NONE,
                 0,
-                List.of(new Violation("schema", String.valueOf(reason.getMessage()))),
+                List.of(new Violation(place, String.valueOf(reason.getMessage()))),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of());
@@ -154,18 +171,6 @@ public final class ReviewEffects {
                 return Optional.empty();
             }
             throw e;
-        }
-    }
-
-    /** Whether a check has rows on the result of the merge, or cannot run on it. */
-    private boolean fails(Graph graph, Comparison.Versions versions, SavedQuery check) {
-        try {
-            return queries.hasRows(graph, versions, request(check));
-        } catch (HedgerowException e) {
-            if (e.failure() == Failure.OVERLOADED || e.failure() == Failure.CANCELLED) {
-                throw e;
-            }
-            return true;
         }
     }
 

@@ -1,13 +1,17 @@
 package dev.hedgerow.service.review;
 
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.ReviewUseCases.Decision;
 import dev.hedgerow.service.ReviewUseCases.End;
 import dev.hedgerow.service.ReviewUseCases.Return;
 import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.ReviewUseCases.State;
+import dev.hedgerow.service.access.Digests;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -16,10 +20,12 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
 public final class ReviewStore {
@@ -29,6 +35,7 @@ public final class ReviewStore {
     private static final int SEARCHED_MAX = 10_000;
 
     private static final int SCANNED = 500;
+    private static final int DIGEST_BYTES = 12;
 
     private ReviewStore() {}
 
@@ -120,13 +127,70 @@ public final class ReviewStore {
                         back.map(Return::actor).orElse(null),
                         back.map(each -> each.at().toEpochMilli()).orElse(null),
                         back.map(Return::message).orElse(null),
-                        end.map(End::reason).orElse(null)));
+                        end.map(End::reason).orElse(null),
+                        review.revised()));
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
             tx.put(open, Tuple.of(review.id()));
         } else {
             tx.delete(open);
         }
+    }
+
+    /**
+     * Opens a review, or updates the one that its branches have. Returns its id.
+     *
+     * @throws HedgerowException BRANCH_NOT_FOUND
+     */
+    public static String ask(Transaction tx, Graph graph, Review asked) {
+        for (String branch : List.of(asked.from(), asked.into())) {
+            // the read conflicts with a deletion, which closes the reviews of the branch
+            if (graph.findBranch(tx, branch).isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
+            }
+        }
+        Review review =
+                open(tx, graph.id(), asked.from(), asked.into())
+                        .map(known ->
+                                new Review(
+                                        known.id(),
+                                        asked.from(),
+                                        asked.into(),
+                                        asked.title(),
+                                        asked.message(),
+                                        asked.author(),
+                                        asked.created(),
+                                        asked.commit(),
+                                        known.revised() || !known.commit().equals(asked.commit()),
+                                        State.OPEN,
+                                        known.returned(),
+                                        Optional.empty()))
+                        .orElse(asked);
+        put(tx, graph.id(), review);
+        return review.id();
+    }
+
+    /** Records the merge of a review. Returns false if it had ended. */
+    public static boolean merged(Transaction tx, GraphId graph, String id, End end) {
+        Optional<Review> open = find(tx, graph, id).filter(review -> review.state().isOpen());
+        open.ifPresent(review -> put(tx, graph, review.ended(State.MERGED, end)));
+        return open.isPresent();
+    }
+
+    /** Closes the reviews from and into a branch. */
+    public static void closeAll(Transaction tx, GraphId graph, String branch, End end) {
+        var ids = new ArrayList<String>();
+        for (Reader.Entry entry :
+                tx.stream(KeyRange.below(SERVICE, Tuple.of("open-review", graph.value())))) {
+            Tuple key = entry.key().tuple();
+            if (key.string(2).equals(branch) || key.string(3).equals(branch)) {
+                ids.add(entry.tuple().string(0));
+            }
+        }
+        ids.forEach(id ->
+                find(tx, graph, id)
+                        .ifPresent(review -> put(tx, graph, review.ended(State.CLOSED, end))));
     }
 
     /** The decisions about conflicts, by the id of the conflict. */
@@ -146,6 +210,26 @@ public final class ReviewStore {
                 resolutions.put(
                         conflict, new Resolution.Decision(decision.digest(), decision.choice())));
         return resolutions;
+    }
+
+    /** A digest that changes with every decision; empty without decisions. */
+    public static String digest(Map<String, Decision> decisions) {
+        Tuple all =
+                Tuple.ofAll(
+                        new TreeMap<>(decisions)
+                                .values().stream()
+                                        .map(each ->
+                                                Tuple.of(
+                                                        each.conflict(),
+                                                        DecisionCodec.encode(each)))
+                                        .toList());
+        return decisions.isEmpty()
+                ? ""
+                : HexFormat.of()
+                        .formatHex(
+                                Digests.sha256(HexFormat.of().formatHex(all.encode())),
+                                0,
+                                DIGEST_BYTES);
     }
 
     public static void put(Transaction tx, GraphId graph, String review, Decision decision) {
@@ -210,6 +294,7 @@ public final class ReviewStore {
                 row.string(3),
                 Instant.ofEpochMilli(row.number(4)),
                 row.stamp(5),
+                row.bool(15),
                 State.valueOf(row.string(6)),
                 back,
                 end);

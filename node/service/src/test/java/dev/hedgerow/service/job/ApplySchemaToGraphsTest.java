@@ -143,7 +143,7 @@ class ApplySchemaToGraphsTest {
             var first = site.graphs.list("default", Optional.empty(), 1).getFirst();
             Graph graph = site.graphs.open(first.id());
             site.store.transact(tx -> {
-                graph.protect(tx, Branch.MAIN, true);
+                graph.protect(tx, Branch.MAIN, true, false);
                 return true;
             });
 

@@ -139,7 +139,28 @@ final class ReferenceSemantics {
             put(values, modelKey, merged.values);
         }
         var conflict = nodesGone(sides, values).or(() -> edgesLost(sides, values));
+        keepEdges(sides, sides.ours(), sides.theirs(), values);
+        keepEdges(sides, sides.theirs(), sides.ours(), values);
         return conflict.<Result>map(Result.Conflict::new).orElseGet(() -> checked(values));
+    }
+
+    /** An edge that was deleted with a node comes back if the merge keeps both of its ends. */
+    private static void keepEdges(
+            Sides sides,
+            BranchState kept,
+            BranchState deleted,
+            Map<ModelKey, Map<String, Object>> values) {
+        kept.rows()
+                .forEach((edge, row) -> {
+                    if (edge.isEdge()
+                            && row.values().equals(sides.base().values(edge))
+                            && (deleted.values(edge.source()) == null
+                                    || deleted.values(edge.target()) == null)
+                            && values.containsKey(edge.source())
+                            && values.containsKey(edge.target())) {
+                        values.put(edge, row.values());
+                    }
+                });
     }
 
     private record Merged(@Nullable Map<String, Object> values, boolean conflict) {}

@@ -222,7 +222,12 @@ final class WriterClient {
     private void fork(Request request, Command.Fork fork, Graph graph) {
         Branch made =
                 graph.createBranch(
-                        new CreateBranch(fork.name(), fork.from(), request.actor(), request.key()));
+                        new CreateBranch(
+                                fork.name(),
+                                fork.from(),
+                                request.actor(),
+                                Branch.Rules.NONE,
+                                request.key()));
         clientHistory.forked(request, fork.name(), made.created());
     }
 

@@ -43,7 +43,8 @@ public final class QueryViews {
                 release.commit().toString(),
                 release.actor(),
                 ResponseFormats.time(release.since()),
-                release.previous().map(version -> version.commit().toString()));
+                release.previous().map(version -> version.commit().toString()),
+                Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
     }
 
     public static QueryResult.Check check(QueryCheck check) {

@@ -36,21 +36,24 @@ public final class ReviewViews {
                                         back.actor(),
                                         ResponseFormats.time(back.at()),
                                         back.message())),
-                details.effect().map(ReviewViews::effect),
+                details.effect().map(effect -> effect(effect, details)),
                 review.end().map(End::actor),
                 review.end().map(end -> ResponseFormats.time(end.at())),
                 review.end().map(End::reason).filter(reason -> !reason.isEmpty()),
                 review.end().flatMap(End::commit).map(CommitTimestamp::toString));
     }
 
-    private static Review.Effect effect(MergeUseCases.Effect effect) {
+    private static Review.Effect effect(MergeUseCases.Effect effect, ReviewDetails details) {
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
+                details.decisions(),
                 GraphViews.counts(effect.counts()),
                 effect.conflicts(),
                 effect.violations(),
                 effect.failedChecks(),
+                effect.changedChecks(),
+                details.objection(),
                 effect.schema().stream()
                         .map(step ->
                                 new Review.SchemaChange(

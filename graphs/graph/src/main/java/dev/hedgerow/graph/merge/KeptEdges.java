@@ -1,0 +1,143 @@
+package dev.hedgerow.graph.merge;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.store.Reader.Entry;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The edges of a node that one side deleted and the merge keeps. They were deleted only because the
+ * node was, so they belong to its conflict: they stay, unless their other end goes or they have a
+ * conflict of their own. Kept nodes are few, so merges of any size read their edges one by one.
+ */
+final class KeptEdges {
+    private static final int COUNTED_MAX = 100;
+    private static final int ENDS_MAX = 10_000;
+
+    private final MergeSides sides;
+    private final ThreeWayMerge threeWayMerge;
+
+    /** Whether nodes exist after the merge. Finding out can read all edges of a hub. */
+    private final Cache<NodeRef, Boolean> ends =
+            Caffeine.newBuilder().maximumSize(ENDS_MAX).executor(Runnable::run).build();
+
+    KeptEdges(MergeSides sides, ThreeWayMerge threeWayMerge) {
+        this.sides = sides;
+        this.threeWayMerge = threeWayMerge;
+    }
+
+    /** Whether the row is a node that exactly one side has deleted. */
+    static boolean isDeletedOnOneSide(RowVersions row) {
+        return row.ref() instanceof NodeRef
+                && row.base() != null
+                && (row.ours() == null) != (row.theirs() == null);
+    }
+
+    /** Passes the edges that stay with a kept node, and their values. */
+    void of(NodeRef kept, BiConsumer<EdgeRef, Map<Integer, Object>> edges) {
+        var _ =
+                anyEdge(
+                        survivor(sides.versions(kept)),
+                        kept,
+                        edge -> {
+                            RowVersions row = sides.versions(edge);
+                            var values = row.ours() == null ? row.theirs() : row.ours();
+                            if (values != null
+                                    && Objects.equals(values, row.base())
+                                    && exists(sides.rows().endOf(edge.type(), edge.from(), true))
+                                    && exists(sides.rows().endOf(edge.type(), edge.to(), false))) {
+                                edges.accept(edge, values);
+                            }
+                            return false;
+                        });
+    }
+
+    private BranchOverlay survivor(RowVersions node) {
+        return node.ours() == null ? sides.theirs() : sides.ours();
+    }
+
+    private boolean exists(NodeRef end) {
+        return ends.get(
+                end,
+                node -> {
+                    RowVersions row = sides.versions(node);
+                    return threeWayMerge.exists(row)
+                            || (!threeWayMerge.takesTheirs(node, () -> row) && isHeld(node));
+                });
+    }
+
+    /** Whether an edge of the target branch prevents the deletion of the node. */
+    private boolean isHeld(NodeRef node) {
+        return anyEdge(sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
+    }
+
+    private boolean anyEdge(BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
+        for (EdgeType type : sides.rows().schema().edges()) {
+            boolean leaves = type.from().number() == node.type();
+            if (leaves) {
+                for (Entry entry : state.scan(space -> space.outgoing(type.number(), node.key()))) {
+                    if (test.test(GraphKeys.edge(entry.key()))) {
+                        return true;
+                    }
+                }
+            }
+            if (type.to().number() == node.type()) {
+                for (Entry entry : state.scan(space -> space.incoming(type.number(), node.key()))) {
+                    EdgeRef edge = GraphKeys.incoming(entry.key());
+                    boolean isLoop = leaves && edge.from().equals(edge.to());
+                    if (!isLoop && test.test(edge)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The conflicts; those of deleted nodes also say how many edges depend on the choice. */
+    List<ConflictRow> explained(List<ConflictRow> conflicts) {
+        return conflicts.stream()
+                .map(each -> isDeletedOnOneSide(each.row()) ? explained(each) : each)
+                .toList();
+    }
+
+    private ConflictRow explained(ConflictRow each) {
+        var count = new int[1];
+        boolean more =
+                anyEdge(
+                        survivor(each.row()),
+                        (NodeRef) each.row().ref(),
+                        _ -> ++count[0] > COUNTED_MAX);
+        if (count[0] == 0) {
+            return each;
+        }
+        String edges =
+                more
+                        ? "more than %d edges".formatted(COUNTED_MAX)
+                        : count[0] == 1 ? "edge" : count[0] + " edges";
+        MergeConflict conflict = each.conflict();
+        return new ConflictRow(
+                new MergeConflict(
+                        conflict.id(),
+                        conflict.entity(),
+                        conflict.property(),
+                        conflict.base(),
+                        conflict.ours(),
+                        conflict.theirs(),
+                        conflict.digest(),
+                        conflict.problem() + "; the choice includes its " + edges),
+                each.row(),
+                each.property());
+    }
+}

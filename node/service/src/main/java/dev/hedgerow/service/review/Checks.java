@@ -1,0 +1,95 @@
+package dev.hedgerow.service.review;
+
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Comparison;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.GraphQueryUseCases.Kind;
+import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.access.Authorizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs the checks of a graph on a state that is about to be merged or released. */
+public final class Checks {
+    private static final int REASON_MAX = 1_000;
+
+    private final Queries queries;
+    private final Authorizer authorizer;
+
+    public Checks(Queries queries, Authorizer authorizer) {
+        this.queries = queries;
+        this.authorizer = authorizer;
+    }
+
+    /**
+     * The names of the checks that have rows on the second version, or cannot run on it.
+     *
+     * @param versions empty if the state does not fit into memory, so that no check can run
+     */
+    public List<String> failed(
+            Graph graph, Optional<Comparison.Versions> versions, List<SavedQuery> all) {
+        return all.stream()
+                .filter(query -> query.kind() == Kind.CHECK)
+                .filter(query -> versions.map(each -> fails(graph, each, query)).orElse(true))
+                .map(SavedQuery::name)
+                .toList();
+    }
+
+    private boolean fails(Graph graph, Comparison.Versions versions, SavedQuery check) {
+        try {
+            return queries.hasRows(graph, versions, ReviewEffects.request(check));
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.OVERLOADED || e.failure() == Failure.CANCELLED) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    /**
+     * The reason of a request to proceed although a check fails; empty if it gives none.
+     *
+     * @throws HedgerowException INVALID_REQUEST if it is too long
+     */
+    public static String reason(Optional<String> given) {
+        String reason = given.orElse("").strip();
+        if (reason.length() > REASON_MAX) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The reason has at most %,d characters".formatted(REASON_MAX));
+        }
+        return reason;
+    }
+
+    /**
+     * Passes if no check has failed, or an administrator gives a reason.
+     *
+     * @param subject what was checked, at the start of a sentence
+     * @param remedy how to give a reason
+     * @throws HedgerowException CHECK_FAILED; FORBIDDEN
+     */
+    public void requirePassed(
+            Principal principal,
+            List<String> failed,
+            String reason,
+            String subject,
+            String remedy) {
+        if (failed.isEmpty()) {
+            return;
+        }
+        if (!reason.isEmpty()) {
+            authorizer.check(principal, AccessLevel.ADMINISTER, "proceed although a check fails");
+            return;
+        }
+        throw HedgerowException.of(
+                Failure.CHECK_FAILED,
+                "%s fails %s; nothing was changed. Correct the branch, or %s, which needs the right to administer."
+                        .formatted(subject, String.join(", ", failed), remedy),
+                Map.of("checks", failed));
+    }
+}
