@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher;
+import java.util.TreeMap;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,7 +37,8 @@ final class ReferencePagesTest {
                     page.append("\n\n| function | description |\n|---|---|\n");
                     signatures.forEach(each -> page.append(row(each.text(), each.description())));
                 });
-        GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
+        page.append("\n## Other names\n\n| name | function |\n|---|---|\n"); new TreeMap<>(FunctionLibrary.ALIASES).forEach((alias, name) -> page.append(row(alias, "`" + name + "`")));
+GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
     }
 
     @Test

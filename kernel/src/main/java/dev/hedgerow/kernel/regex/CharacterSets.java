@@ -44,7 +44,7 @@ final class CharacterSets {
                 int traits =
                         type == Character.UNASSIGNED || type == Character.PRIVATE_USE
                                 ? type
-                                : type | traits(point) << 8;
+                                : type | (traits(point) << 8);
                 boundaries.set(
                         point,
                         traits != before
@@ -58,7 +58,7 @@ final class CharacterSets {
         }
 
         private static int traits(int point) {
-            return Character.UnicodeScript.of(point).name().hashCode() << 4
+            return (Character.UnicodeScript.of(point).name().hashCode() << 4)
                     | (Character.isAlphabetic(point) ? 1 : 0)
                     | (Character.isIdeographic(point) ? 2 : 0)
                     | (Character.isLowerCase(point) ? 4 : 0)

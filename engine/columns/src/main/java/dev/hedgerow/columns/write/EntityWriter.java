@@ -1,4 +1,5 @@
 package dev.hedgerow.columns.write;
+import org.jspecify.annotations.Nullable;
 
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
@@ -53,7 +54,7 @@ final class EntityWriter implements GraphWriter {
         return switch (value) {
             case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
             case List<?> list ->
-                    list.stream().map(each -> each == null ? null : asStored(each)).toList();
+                    list.stream().<@Nullable Object>map(each -> each == null ? null : asStored(each)).toList();
             default -> value;
         };
     }

@@ -1,4 +1,5 @@
 package dev.hedgerow.cypher.function;
+import java.util.stream.Collectors;
 
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
@@ -152,7 +153,7 @@ public final class FunctionLibrary {
 
     /** The names of all functions, in lower case. */
     public static Set<String> names() {
-        return Set.copyOf(SIGNATURES.keySet());
+        return SIGNATURES.keySet().stream().filter(name -> !name.contains(" ")).collect(Collectors.toUnmodifiableSet());
     }
 
     /** All signatures by the title of their category, in the order of the reference. */

@@ -74,13 +74,12 @@ public record ShortestPaths(
         /** The selected paths, the shortest first. */
         List<List<RelationshipValue>> find(Batch batch, int row, long start, long end) {
             memory.clear();
-            Predicate<List<RelationshipValue>> accepts =
-                    predicate == null
+            CompiledExpression condition = predicate; Predicate<List<RelationshipValue>> accepts = condition == null
                             ? null
                             : each -> {
                                 batch.values(relationships.index())[row] = each;
                                 return Conditions.isTrue(
-                                        predicate.evaluator().value(execution, batch, row));
+                                        condition.evaluator().value(execution, batch, row));
                             };
             boolean isSingle =
                     selector.kind() == Selector.Kind.SHORTEST

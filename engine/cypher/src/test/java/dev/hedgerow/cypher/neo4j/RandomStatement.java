@@ -365,8 +365,8 @@ final class RandomStatement {
                                         predicate(scope, depth - 1),
                                         integer(scope, 0),
                                         integer(scope, 0));
-                case 3 ->
-                        "size([%s%s%s | 1])".formatted(node(inner), relationship(""), node(inner));
+                // Neo4j loses rows of an OPTIONAL MATCH whose WHERE has a comprehension between two outer nodes
+ case 3 -> "size([%s%s(v%d) | 1])".formatted(node(inner), relationship(""), names++);
                 default ->
                         "(%s %s %s)"
                                 .formatted(
