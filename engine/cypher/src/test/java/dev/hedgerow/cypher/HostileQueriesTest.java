@@ -63,6 +63,12 @@ class HostileQueriesTest {
         return Stream.of(
                 "RETURN '" + "a".repeat(5_000) + "' =~ '(a+)+b'",
                 "RETURN 'a' =~ '((){1000}){1000}){1000}a'",
+                "RETURN '' =~ '" + "(|)".repeat(60) + "x'",
+                "RETURN string.regexReplace('" + "a".repeat(50_000) + "', '(a.*b)?', '')",
+                "RETURN coll.sort(" + ENDLESS + ")",
+                "RETURN coll.max(" + ENDLESS + ")",
+                "RETURN valueType(" + ENDLESS + ")",
+                "RETURN " + ENDLESS + " IS :: LIST<INTEGER>",
                 "RETURN 'a' =~ '(((){1000}){1000}){1000}a'",
                 "RETURN " + ENDLESS,
                 "RETURN [" + ENDLESS + "]",

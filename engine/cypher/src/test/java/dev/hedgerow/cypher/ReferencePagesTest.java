@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher;
-import java.util.TreeMap;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.harness.GeneratedFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Generates the references of functions and procedures from their registries. */
@@ -37,8 +37,10 @@ final class ReferencePagesTest {
                     page.append("\n\n| function | description |\n|---|---|\n");
                     signatures.forEach(each -> page.append(row(each.text(), each.description())));
                 });
-        page.append("\n## Other names\n\n| name | function |\n|---|---|\n"); new TreeMap<>(FunctionLibrary.ALIASES).forEach((alias, name) -> page.append(row(alias, "`" + name + "`")));
-GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
+        page.append("\n## Other names\n\n| name | function |\n|---|---|\n");
+        new TreeMap<>(FunctionLibrary.ALIASES)
+                .forEach((alias, name) -> page.append(row(alias, "`" + name + "`")));
+        GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
     }
 
     @Test

@@ -54,6 +54,7 @@ final class UpdateTest {
                 score: F64?
                 tags: [String]?
                 born: Date?
+                seen: DateTime?
                 data: Json?
             }
             node Note { text: String }
@@ -131,6 +132,38 @@ final class UpdateTest {
         assertThat(answer.commit()).isEqualTo(graph.head("main"));
         assertThat(graph.log("main", Optional.empty(), 10)).hasSize(2);
         assertThat(rows("MATCH (a)-[:Wrote]->(n) RETURN a.id, n.text")).isEqualTo("[[1, hello]]");
+    }
+
+    @Test
+    void presentTimeCanBeStored() {
+        run(
+                "CREATE (:Person {id: 1, seen: datetime()}), (:Person {id: 2, seen: datetime.realtime()})");
+
+        assertThat(rows("MATCH (p:Person) WHERE p.seen.year > 2000 RETURN count(p)"))
+                .isEqualTo("[[2]]");
+    }
+
+    @Test
+    void mergeFindsATimeThatWasWrittenWithAnOffset() {
+        String merge =
+                "MERGE (p:Person {id: 1, seen: datetime('2024-01-01T10:00+01:00')}) RETURN toString(p.seen)";
+        run(merge);
+
+        assertThat(rows(merge)).isEqualTo("[[2024-01-01T09:00:00Z]]");
+    }
+
+    @Test
+    void unknownNamesPointToTheSchema() {
+        run("CREATE (:Person {id: 1})");
+
+        for (String write :
+                List.of(
+                        "CREATE (:Robot)",
+                        "CREATE (:Note {size: 1})",
+                        "MATCH (p:Person) SET p += {size: 1}",
+                        "MATCH (p:Person) SET p:Robot")) {
+            assertThat(refusal(Failure.CYPHER_INVALID, write)).contains("hedgerow schema apply");
+        }
     }
 
     /** Each line: a change, a query, and its result afterwards. */

@@ -1,5 +1,4 @@
 package dev.hedgerow.columns.write;
-import org.jspecify.annotations.Nullable;
 
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the changes of a statement against the schema, as far as this needs no complete graph, and
@@ -54,7 +54,9 @@ final class EntityWriter implements GraphWriter {
         return switch (value) {
             case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
             case List<?> list ->
-                    list.stream().<@Nullable Object>map(each -> each == null ? null : asStored(each)).toList();
+                    list.stream()
+                            .<@Nullable Object>map(each -> each == null ? null : asStored(each))
+                            .toList();
             default -> value;
         };
     }

@@ -22,8 +22,10 @@ import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +81,13 @@ public final class ExpressionTree {
                             sum, inner.apply(initial), each, inner.apply(list), inner.apply(step));
             case MapProjection projection -> items(projection, inner);
         };
+    }
+
+    /** The variables that an expression uses, without those that its list expressions introduce. */
+    public static Set<String> outerVariables(Expression expression) {
+        var names = new HashSet<String>();
+        LocalVariables.addOuter(expression, names);
+        return names;
     }
 
     /** Whether the expression or a part of it satisfies the condition. */

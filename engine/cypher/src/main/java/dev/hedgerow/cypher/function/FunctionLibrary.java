@@ -1,5 +1,4 @@
 package dev.hedgerow.cypher.function;
-import java.util.stream.Collectors;
 
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The registry of scalar and aggregate functions. */
@@ -153,7 +153,9 @@ public final class FunctionLibrary {
 
     /** The names of all functions, in lower case. */
     public static Set<String> names() {
-        return SIGNATURES.keySet().stream().filter(name -> !name.contains(" ")).collect(Collectors.toUnmodifiableSet());
+        return SIGNATURES.keySet().stream()
+                .filter(name -> !name.contains(" "))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** All signatures by the title of their category, in the order of the reference. */

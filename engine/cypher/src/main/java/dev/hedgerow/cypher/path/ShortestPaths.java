@@ -74,7 +74,9 @@ public record ShortestPaths(
         /** The selected paths, the shortest first. */
         List<List<RelationshipValue>> find(Batch batch, int row, long start, long end) {
             memory.clear();
-            CompiledExpression condition = predicate; Predicate<List<RelationshipValue>> accepts = condition == null
+            CompiledExpression condition = predicate;
+            Predicate<List<RelationshipValue>> accepts =
+                    condition == null
                             ? null
                             : each -> {
                                 batch.values(relationships.index())[row] = each;

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +48,19 @@ final class AggregationPlanner {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
         } else {
             // as in Neo4j, an import next to an aggregate is a grouping key
-            var _ =
+            var names = new TreeSet<String>();
+            Expression rest =
                     ExpressionTree.replace(
                             expression,
                             each -> {
-                                if (each instanceof Variable(String name, _)
-                                        && scope.isImported(name)) {
-                                    addKey(each);
+                                if (each instanceof Expression.Subquery
+                                        || each instanceof Expression.PatternComprehension) {
+                                    names.addAll(ReferencedVariables.of(each));
                                 }
-                                return Aggregates.isAggregate(each) ? each : null;
+                                return Aggregates.isAggregate(each) ? new Literal(null) : null;
                             });
+            names.addAll(ExpressionTree.outerVariables(rest));
+            names.stream().filter(scope::isImported).forEach(name -> addKey(variable(name)));
         }
     }
 

@@ -18,7 +18,6 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Slot;
-import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.operator.Expand;
 import dev.hedgerow.cypher.operator.Filter;
@@ -213,9 +212,6 @@ final class MatchPlanner {
         }
     }
 
-    
-    
-
     /**
      * About how many rows a relationship gives for each row; infinite when it cannot be followed
      * yet.
@@ -302,7 +298,10 @@ final class MatchPlanner {
     private void follow(Link link) {
         RelationshipPattern relationship = link.relationship();
         if (relationship.length() == null && isKnown(relationship.variable())) {
-            if (link.isSelected()) { link.predicates().forEach(each -> conditions.add(each, introduced)); } ends(link);
+            if (link.isSelected()) {
+                link.predicates().forEach(each -> conditions.add(each, introduced));
+            }
+            ends(link);
             return;
         }
         if (link.isSelected()) {
@@ -408,11 +407,11 @@ final class MatchPlanner {
                         paths.predicate(link, list, scope)));
         if (length == null) {
             Slot single = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
-            Slot first = context.slot(Slot.Kind.VALUE); steps.add(new Project(List.of(new SlotAssignment(first, PathPlanner.firstOf(list))))); steps.add(new ValueToEntity(first, single));
+            Slot first = context.slot(Slot.Kind.VALUE);
+            steps.add(new Project(List.of(new SlotAssignment(first, PathPlanner.firstOf(list)))));
+            steps.add(new ValueToEntity(first, single));
         }
     }
-
-    
 
     /** The nodes of a relationship that an earlier clause found. */
     private void ends(Link link) {
@@ -448,9 +447,19 @@ final class MatchPlanner {
             return;
         }
         scope = scope.with(other, found);
-        requireEqual(node, other); }
+        requireEqual(node, other);
+    }
 
- private void requireEqual(String left, String right) { conditions.add(new Comparison(List.of(new Variable(left, Position.START), new Variable(right, Position.START)), List.of(ComparisonOperator.EQUAL), Position.START), introduced); }
+    private void requireEqual(String left, String right) {
+        conditions.add(
+                new Comparison(
+                        List.of(
+                                new Variable(left, Position.START),
+                                new Variable(right, Position.START)),
+                        List.of(ComparisonOperator.EQUAL),
+                        Position.START),
+                introduced);
+    }
 
     private void path(Pattern pattern) {
         if (pattern.mode() == Pattern.Mode.ACYCLIC) {

@@ -194,9 +194,17 @@ final class PathPlanner {
     }
 
     /** The only element of a list. */
- static CompiledExpression firstOf(Slot list) { return new CompiledExpression((_, batch, row) -> batch.values(list.index())[row] instanceof List<?> path ? path.getFirst() : null, SlotBits.of(list), "relationship"); }
+    static CompiledExpression firstOf(Slot list) {
+        return new CompiledExpression(
+                (_, batch, row) ->
+                        batch.values(list.index())[row] instanceof List<?> path
+                                ? path.getFirst()
+                                : null,
+                SlotBits.of(list),
+                "relationship");
+    }
 
- /** Whether a path has no node twice. */
+    /** Whether a path has no node twice. */
     static CompiledExpression isAcyclic(CompiledExpression path) {
         return new CompiledExpression(
                 (execution, batch, row) ->

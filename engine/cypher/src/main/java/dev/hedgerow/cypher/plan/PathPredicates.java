@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.ast.Expression.QuantifierKind;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Position;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class PathPredicates {
             List<Expression> predicates,
             Set<String> introduced) {
         if (!pattern.selector().isFunction()) {
-            return pattern;
+            return pattern.isSelected() ? absorbEnds(pattern, introduced) : pattern;
         }
         Set<String> connected = pattern.variables().collect(Collectors.toCollection(HashSet::new));
         for (int before = 0; before < connected.size(); ) {
@@ -66,6 +67,39 @@ final class PathPredicates {
             }
         }
         return result;
+    }
+
+    /**
+     * A predicate inside a node pattern applies before the selection, so one that reads the path
+     * joins the search.
+     */
+    private static Pattern absorbEnds(Pattern pattern, Set<String> introduced) {
+        var nodes = new ArrayList<Pattern.NodePattern>();
+        Pattern result = pattern;
+        for (Pattern.NodePattern node : pattern.nodes()) {
+            Expression where = node.where();
+            if (where != null
+                    && isAboutPath(pattern, PendingPredicates.variables(where, introduced))) {
+                result = result.and(where);
+                nodes.add(
+                        new Pattern.NodePattern(
+                                node.variable(),
+                                node.labels(),
+                                node.properties(),
+                                null,
+                                node.position()));
+            } else {
+                nodes.add(node);
+            }
+        }
+        return new Pattern(
+                pattern.path(),
+                nodes,
+                pattern.relationships(),
+                pattern.selector(),
+                pattern.mode(),
+                result.where(),
+                pattern.position());
     }
 
     private static boolean isAboutPath(Pattern pattern, Set<String> variables) {

@@ -1,6 +1,4 @@
 package dev.hedgerow.cypher.plan;
-import java.util.HashSet;
-import java.util.Set;
 
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
@@ -15,9 +13,11 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,18 +36,40 @@ final class QueryGraph {
             return pattern.isSelected();
         }
 
- /** The other variables that the conditions of a path read, so that it must wait for them. */
- Set<String> needs(Set<String> introduced) { var names = new HashSet<String>();
- if (relationship.where() != null) { names.addAll(PendingPredicates.variables(relationship.where(), introduced)); }
- if (isSelected() && pattern.where() != null) { names.addAll(PendingPredicates.variables(pattern.where(), introduced)); names.remove(pattern.path()); }
- Pattern group = relationship.group();
- if (group != null) { names.addAll(ReferencedVariables.of(group)); }
- relationship.variables().forEach(names::remove);
- if (relationship.properties() != null) { names.addAll(PendingPredicates.variables(relationship.properties(), introduced)); }
- return names; }
+        /**
+         * The other variables that the conditions of a path read, so that it must wait for them.
+         */
+        Set<String> needs(Set<String> introduced) {
+            var names = new HashSet<String>();
+            if (relationship.where() != null) {
+                names.addAll(PendingPredicates.variables(relationship.where(), introduced));
+            }
+            if (isSelected() && pattern.where() != null) {
+                names.addAll(PendingPredicates.variables(pattern.where(), introduced));
+                names.remove(pattern.path());
+            }
+            Pattern group = relationship.group();
+            if (group != null) {
+                names.addAll(ReferencedVariables.of(group));
+            }
+            relationship.variables().forEach(names::remove);
+            if (relationship.properties() != null) {
+                names.addAll(PendingPredicates.variables(relationship.properties(), introduced));
+            }
+            return names;
+        }
 
- /** The conditions of a selected pattern with a single relationship, as filters. */
- List<Expression> predicates() { var all = new ArrayList<>(QueryGraph.conditions(relationship.variable(), relationship.properties(), relationship.where())); all.addAll(PathPredicates.conjuncts(pattern.where())); return all; }
+        /** The conditions of a selected pattern with a single relationship, as filters. */
+        List<Expression> predicates() {
+            var all =
+                    new ArrayList<>(
+                            QueryGraph.conditions(
+                                    relationship.variable(),
+                                    relationship.properties(),
+                                    relationship.where()));
+            all.addAll(PathPredicates.conjuncts(pattern.where()));
+            return all;
+        }
     }
 
     QueryGraph(List<Pattern> patterns) {

@@ -63,7 +63,11 @@ public record CypherType(List<Member> members, boolean nullable) {
         }
 
         private boolean accepts(Object value, Budget budget) {
-            CypherType inner = element; if (inner != null) { return value instanceof List<?> list && list.stream().allMatch(each -> inner.accepts(each, budget)); }
+            CypherType inner = element;
+            if (inner != null) {
+                return value instanceof List<?> list
+                        && list.stream().allMatch(each -> inner.accepts(each, budget));
+            }
             return name.equals("ANY")
                     || (name.equals(ValueTypes.name(value))
                             && (dimensions == 0

@@ -190,7 +190,9 @@ final class RandomStatement {
                     default -> returned(scope.imported(imports), depth, result);
                 };
         scope.integers().add(result);
-        return "%sCALL (%s) { %s } ".formatted(of("", "", "OPTIONAL "), head, body);
+        // in an OPTIONAL CALL, Neo4j's exhaustive search for a shortest path sets outer variables
+        // to null
+        return "%sCALL (%s) { %s } ".formatted(gql ? of("", "OPTIONAL ") : "", head, body);
     }
 
     private String returned(Scope scope, int depth, String name) {
@@ -284,7 +286,10 @@ final class RandomStatement {
                         quantifier);
     }
 
-    /** Only the length is kept, since paths of one length can be chosen freely. */
+    /**
+     * Only the length is kept, since paths of one length can be chosen freely. Without the SKIP, it
+     * depends on Neo4j's plan whether the search sees the predicate.
+     */
     private String shortest(Scope scope) {
         String path = "p" + names++;
         String from = add(scope.nodes());
@@ -292,7 +297,7 @@ final class RandomStatement {
         String mode = of("", "", "ACYCLIC ");
         String pattern =
                 !gql
-                        ? "MATCH (%2$s), (%3$s) WHERE %2$s <> %3$s MATCH %1$s = %4$s((%2$s)-[%5$s]%6$s(%3$s)) %7$s"
+                        ? "MATCH (%2$s), (%3$s) WHERE %2$s <> %3$s WITH * SKIP 0 MATCH %1$s = %4$s((%2$s)-[%5$s]%6$s(%3$s)) %7$s"
                                 .formatted(
                                         path,
                                         from,
@@ -365,8 +370,9 @@ final class RandomStatement {
                                         predicate(scope, depth - 1),
                                         integer(scope, 0),
                                         integer(scope, 0));
-                // Neo4j loses rows of an OPTIONAL MATCH whose WHERE has a comprehension between two outer nodes
- case 3 -> "size([%s%s(v%d) | 1])".formatted(node(inner), relationship(""), names++);
+                // Neo4j loses rows of an OPTIONAL MATCH whose WHERE has a comprehension between two
+                // outer nodes
+                case 3 -> "size([%s%s(v%d) | 1])".formatted(node(inner), relationship(""), names++);
                 default ->
                         "(%s %s %s)"
                                 .formatted(
