@@ -60,6 +60,7 @@
     <dep.jackson>3.3.1</dep.jackson>
     <dep.jacoco>0.8.16</dep.jacoco>
     <dep.mcp>2.2.0</dep.mcp>
+    <dep.parquet>1.18.2</dep.parquet>
     <dep.snappy>1.1.10.8</dep.snappy>
     <dep.zstd>1.5.7-6</dep.zstd>
     <dep.jetty>12.1.15</dep.jetty>
@@ -98,7 +99,14 @@
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${dep.rocksdb}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.0.1</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.0</version></dependency>
-      <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId><version>1.0.1.Final</version></dependency>
+      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version>
+        <!-- only for statistics of geometries, which are not read -->
+        <exclusions><exclusion><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId><version>${dep.parquet}</version></dependency>
+      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId><version>${dep.parquet}</version>
+        <exclusions><exclusion><groupId>javax.annotation</groupId><artifactId>javax.annotation-api</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
+      <dependency><groupId>org.brotli</groupId><artifactId>dec</artifactId><version>0.1.2</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${dep.snappy}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${dep.zstd}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.18.0</version></dependency>

@@ -13,10 +13,14 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
-    <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId></dependency>
-    <!-- Hardwood calls them for compressed files. -->
-    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId></dependency>
+    <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId></dependency>
+    <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
+    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
+    <dependency><groupId>org.brotli</groupId><artifactId>dec</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

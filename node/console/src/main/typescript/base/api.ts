@@ -1297,7 +1297,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

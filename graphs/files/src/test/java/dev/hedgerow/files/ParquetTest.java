@@ -3,16 +3,21 @@ package dev.hedgerow.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +32,7 @@ class ParquetTest {
         var resource = "people-%s.parquet".formatted(compression);
         Path file =
                 Path.of(Objects.requireNonNull(ParquetTest.class.getResource(resource)).toURI());
-        try (RowSource rows = Parquet.open(file)) {
+        try (RowSource rows = Parquet.open(file, Parquet.Memory.ofProcess())) {
             assertThat(rows.next().orElseThrow())
                     .isInstanceOfSatisfying(
                             Row.NodeRow.class,
@@ -60,8 +65,61 @@ class ParquetTest {
     void damagedFileIsNamed() throws IOException {
         Path file = Files.writeString(folder.resolve("people.parquet"), "id,name\n1,Ann\n");
 
-        assertThatThrownBy(() -> Parquet.open(file))
+        assertThatThrownBy(() -> Parquet.open(file, Parquet.Memory.ofProcess()))
                 .isInstanceOf(HedgerowException.class)
                 .hasMessageContaining("Cannot read " + file + " as a Parquet file");
+    }
+
+    private static byte[] bytes(String resource) throws IOException {
+        try (var stream = Objects.requireNonNull(ParquetTest.class.getResourceAsStream(resource))) {
+            return stream.readAllBytes();
+        }
+    }
+
+    private int rows(byte[] content, Parquet.Memory memory) throws IOException {
+        int count = 0;
+        try (RowSource rows =
+                Parquet.open(Files.write(folder.resolve("a.parquet"), content), memory)) {
+            while (rows.next().isPresent()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    @Test
+    void wrongChecksumIsNamed() throws IOException {
+        byte[] content = bytes("checksum.parquet");
+        content[new String(content, StandardCharsets.ISO_8859_1).indexOf("Ann")] = 'B';
+
+        assertThatThrownBy(() -> rows(content, Parquet.Memory.ofProcess()))
+                .hasMessageContaining("column 'name': a page has a wrong checksum");
+    }
+
+    /**
+     * Each position gets a varint of about a billion, which the decoders would allocate as a
+     * length.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"encodings.parquet", "people-snappy.parquet"})
+    @Timeout(120)
+    void damageAnywhereEndsWithinTheMemoryLimit(String resource) throws IOException {
+        byte[] intact = bytes(resource);
+        byte[] billion = {-1, -1, -1, -1, 3};
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        assertThat(rows(intact, Parquet.Memory.upTo(1 << 20))).isPositive();
+        for (int at = 0; at + billion.length <= intact.length; at++) {
+            byte[] damaged = intact.clone();
+            System.arraycopy(billion, 0, damaged, at, billion.length);
+            long before = threads.getCurrentThreadAllocatedBytes();
+            try {
+                var _ = rows(damaged, Parquet.Memory.upTo(1 << 20));
+            } catch (HedgerowException e) {
+                assertThat(e.failure()).isIn(Failure.ROWS_INVALID, Failure.LIMIT_EXCEEDED);
+            }
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                    .as("byte %d", at)
+                    .isLessThan(64 << 20);
+        }
     }
 }

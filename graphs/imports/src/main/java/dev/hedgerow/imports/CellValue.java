@@ -31,7 +31,8 @@ final class CellValue {
         Object value = value(type, column, cell);
         if (type == ValueType.Scalar.I64
                 && value instanceof BigDecimal number
-                && number.scale() == 0) {
+                && number.scale() == 0
+                && number.unscaledValue().bitLength() < Long.SIZE) {
             return number.longValueExact();
         }
         if (type == ValueType.Scalar.BOOL && value instanceof Long number && number >>> 1 == 0) {
@@ -46,6 +47,9 @@ final class CellValue {
             return ColumnProfile.ambiguous(cell, hasThousands(type));
         }
         ValueFormat format = column.format().orElse(ValueFormat.TEXT);
+        if (format == ValueFormat.REAL && type instanceof ValueType.Decimal) {
+            return ColumnProfile.value(ValueFormat.EXACT, cell);
+        }
         return ColumnProfile.value(format == ValueFormat.TEXT ? format(type) : format, cell);
     }
 
@@ -86,7 +90,7 @@ final class CellValue {
             case ValueType.Scalar.BOOL -> ValueFormat.TRUE_FALSE;
             case ValueType.Scalar.DATE -> ValueFormat.DATE;
             case ValueType.Scalar.DATE_TIME -> ValueFormat.DATE_TIME;
-            case ValueType.Decimal _ -> ValueFormat.DECIMAL;
+            case ValueType.Decimal _ -> ValueFormat.EXACT;
             case ValueType.ListOf _ -> ValueFormat.TEXT_LIST;
             case ValueType _ -> ValueFormat.JSON;
         };

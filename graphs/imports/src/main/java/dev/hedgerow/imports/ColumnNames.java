@@ -19,7 +19,12 @@ import java.util.Set;
  * still fit the files.
  */
 final class ColumnNames {
-    /** The property for the number of the row in its file, the key of rows without another. */
+    /**
+     * With {@link #ROW_NUMBER}, the key of rows without another. Underscores follow if a column has
+     * the name.
+     */
+    static final String SOURCE_FILE = "source_file";
+
     static final String ROW_NUMBER = "row_number";
 
     private static final String COLUMN = "column ";

@@ -46,6 +46,15 @@ public record InputFile(
     /** The most rows of all files together. */
     public static final long ROWS_MAX = 5_000_000;
 
+    /**
+     * The values of a file have at most this many characters, or {@link #EXPANSION_MAX} for each
+     * byte.
+     */
+    private static final long CHARACTERS_FREE = 1L << 30;
+
+    private static final int EXPANSION_MAX = 100;
+    private static final int CHARACTERS_PER_REPORT = 8 << 20;
+    private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
     private static final int PROBLEMS_MAX = 1000;
     private static final int ROWS_PER_REPORT = 1000;
     private static final String TYPE = "Row";
@@ -79,7 +88,7 @@ public record InputFile(
         }
     }
 
-    /** Receives the progress of a reading. A file is read several times. */
+    /** Receives the progress of a reading. A file is read several times. An exception ends it. */
     public interface Progress {
         /** Ignores the progress. */
         Progress NONE = (_, _, _) -> {};
@@ -88,6 +97,11 @@ public record InputFile(
          * @param total the size of the file, 0 if it is not known
          */
         void read(String file, long bytes, long total);
+
+        /** Accounts for the memory of one reading of a Parquet file. */
+        default Parquet.Memory memory() {
+            return Parquet.Memory.ofProcess();
+        }
     }
 
     public InputFile {
@@ -127,9 +141,11 @@ public record InputFile(
         List<Map<String, @Nullable Object>> first = new ArrayList<>();
         try (RowSource source = open()) {
             var row = source.next();
-            while (row.isPresent() && first.size() < rows) {
+            long characters = 0;
+            while (row.isPresent() && first.size() < rows && characters < SAMPLE_CHARACTERS_MAX) {
                 if (row.get() instanceof Row.NodeRow values) {
                     first.add(values.values());
+                    characters += characters(values.values());
                 }
                 row = source.next();
             }
@@ -155,8 +171,21 @@ public record InputFile(
         List<Violation> problems = new ArrayList<>();
         try (RowSource source = open()) {
             long rows = 0;
+            long characters = 0;
+            long reported = 0;
+            long max = Math.max(CHARACTERS_FREE, EXPANSION_MAX * size());
             for (var row = source.next(); row.isPresent(); row = source.next()) {
-                if (++rows % ROWS_PER_REPORT == 0) {
+                characters +=
+                        row.get() instanceof Row.NodeRow values ? characters(values.values()) : 0;
+                if (characters > max) {
+                    throw HedgerowException.of(
+                            Failure.LIMIT_EXCEEDED,
+                            "%s expands to more than %,d MiB: write a schema, and use 'hedgerow load'"
+                                    .formatted(name(), max >> 20));
+                }
+                if (++rows % ROWS_PER_REPORT == 0
+                        || characters - reported > CHARACTERS_PER_REPORT) {
+                    reported = characters;
                     progress.read(name(), source.bytesRead(), source.bytesTotal().orElse(0));
                 }
                 switch (row.get()) {
@@ -173,6 +202,40 @@ public record InputFile(
         }
     }
 
+    /** About the length of a value as text. */
+    private static long characters(@Nullable Object value) {
+        return switch (value) {
+            case null -> 1;
+            case String text -> 1 + text.length();
+            case Map<?, ?> map -> characters(map.values());
+            case Collection<?> values -> {
+                long sum = 1;
+                for (Object each : values) {
+                    sum += characters(each);
+                }
+                yield sum;
+            }
+            default -> Long.BYTES;
+        };
+    }
+
+    private long size() {
+        try {
+            return Files.size(path);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + path);
+        }
+    }
+
+    /** The types that the file declares for exact numbers, by column. */
+    Map<String, String> exactTypes() {
+        return isParquet() ? Parquet.exactTypes(path, progress.memory()) : Map.of();
+    }
+
+    private boolean isParquet() {
+        return name().toLowerCase(Locale.ROOT).matches(".*\\.(parquet|pq)(\\.gz)?");
+    }
+
     private RowSource open() {
         String lower = name().toLowerCase(Locale.ROOT);
         String plain = lower.replaceFirst("\\.gz$", "");
@@ -180,8 +243,8 @@ public record InputFile(
         Set<String> words = new HashSet<>(nulls);
         words.addAll(List.of("", DATABASE_NULL));
         var layout = CsvLayout.node(TYPE + "=file").withFile(path).withNullWords(words);
-        if (plain.matches(".*\\.(parquet|pq)")) {
-            return Parquet.open(path);
+        if (isParquet()) {
+            return Parquet.open(path, progress.memory());
         }
         if (plain.equals(lower)) {
             return json ? JsonObjects.open(path) : Csv.open(layout);

@@ -41,22 +41,24 @@ final class KeyIndex {
         var keys = new LongSet();
         var counting = new HashMap<Long, Long>();
         repeated.put(layout, counting);
-        long[] number = {0};
-        layout.table()
-                .read(row -> {
-                    number[0]++;
-                    identity(layout, row, number[0])
-                            .ifPresent(key -> {
-                                long hash = Hash.of(key);
-                                if (!keys.add(hash)) {
-                                    counting.put(
-                                            hash, rule == RepeatedKeys.LAST ? number[0] : NEXT);
-                                }
-                                if (layout.type() instanceof NodeType node) {
-                                    addNode(node, key);
-                                }
-                            });
-                });
+        RowPosition.read(
+                layout.table(),
+                (row, position) ->
+                        identity(layout, row, position)
+                                .ifPresent(key -> {
+                                    long hash = Hash.of(key);
+                                    if (!keys.add(hash)) {
+                                        counting.put(
+                                                hash,
+                                                rule == RepeatedKeys.LAST
+                                                        ? position.inTable()
+                                                        : NEXT);
+                                    }
+                                    if (layout.type() instanceof NodeType node) {
+                                        addNode(node, key);
+                                    }
+                                }),
+                () -> {});
     }
 
     /** The types of tables that have new rows, and all edge types. */
@@ -89,10 +91,9 @@ final class KeyIndex {
     /**
      * What identifies a row in its type: the key of a node, or both ends and the key of an edge.
      * Empty if the row lacks a part of it.
-     *
-     * @param number the number of the row in its table
      */
-    static Optional<List<Object>> identity(TableLayout layout, Row.NodeRow row, long number) {
+    static Optional<List<Object>> identity(
+            TableLayout layout, Row.NodeRow row, RowPosition position) {
         List<Object> key = new ArrayList<>();
         if (layout.isEdge()) {
             layout.ends().forEach(end -> end(end, row).ifPresent(key::add));
@@ -102,8 +103,8 @@ final class KeyIndex {
             if (column != null) {
                 Object cell = row.values().get(column.name());
                 Optional.ofNullable(CellValue.key(property, column, cell)).ifPresent(key::add);
-            } else if (property.name().equals(ColumnNames.ROW_NUMBER)) {
-                key.add(number);
+            } else {
+                position.value(layout, property).ifPresent(key::add);
             }
         }
         int parts = layout.type().key().size() + (layout.isEdge() ? 2 : 0);

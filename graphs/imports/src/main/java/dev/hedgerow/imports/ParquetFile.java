@@ -5,6 +5,7 @@ import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class ParquetFile {
     public List<Path> convert(Path folder) {
         var output = new RowFiles(folder);
         try (output;
-                RowSource rows = Parquet.open(layout.file())) {
+                RowSource rows = Parquet.open(layout.file(), Parquet.Memory.ofProcess())) {
             for (var row = rows.next(); row.isPresent(); row = rows.next()) {
                 if (row.get() instanceof Row.NodeRow values) {
                     output.write(String.valueOf(layout.file().getFileName()), mapped(values));
@@ -52,6 +53,15 @@ public final class ParquetFile {
     private Row mapped(Row.NodeRow row) {
         var values = new LinkedHashMap<String, @Nullable Object>(row.values());
         layout.leftOut().forEach(values::remove);
+        values.forEach((column, value) -> {
+            if (NonFinite.first(value).isPresent()) {
+                throw HedgerowException.of(
+                        Failure.ROWS_INVALID,
+                        "%s: column '%s' has %s, which no property can hold: replace it with null, or use 'hedgerow import', which does"
+                                .formatted(
+                                        row.place(), column, NonFinite.first(value).orElseThrow()));
+            }
+        });
         Map<String, @Nullable Object> mapped = new LinkedHashMap<>();
         layout.targets()
                 .forEach((target, column) -> {

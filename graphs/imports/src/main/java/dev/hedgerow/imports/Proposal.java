@@ -91,6 +91,22 @@ public final class Proposal {
         return schema;
     }
 
+    /**
+     * The types whose rows are identified by their position in a file, with the edge types of their
+     * references. A change of such a row means that a file has other content than before.
+     */
+    public List<String> positionalTypes() {
+        return layouts.stream()
+                .filter(layout -> layout.isKeyedBy(ColumnNames.ROW_NUMBER))
+                .flatMap(layout ->
+                        Stream.concat(
+                                Stream.of(layout.type()),
+                                layout.ends().stream().map(TableLayout.End::edge)))
+                .map(EntityType::name)
+                .distinct()
+                .toList();
+    }
+
     /** The files without rows, and those for which the schema has no type. */
     public List<String> unused() {
         return empty;

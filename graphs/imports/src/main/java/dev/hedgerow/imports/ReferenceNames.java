@@ -63,7 +63,57 @@ final class ReferenceNames {
                     "home",
                     "away");
 
+    /** Words that begin the name of a count, and words that add nothing to a role. */
+    private static final Set<String> COUNTS =
+            Set.of("n", "num", "number", "nr", "no", "count", "total", "max", "min", "avg");
+
+    private static final Set<String> NEUTRAL = Set.of("node", "vertex", "user", "idx", "index");
+
     private ReferenceNames() {}
+
+    /**
+     * Whether a column of numbers is about something else than the row that its name mentions, as
+     * {@code company_year}, {@code num_orders} and {@code work_from} are. Its values can still be
+     * among the keys.
+     *
+     * @param type of the other rows
+     */
+    static boolean isQuantity(String column, String type) {
+        List<String> words =
+                singular(column).stream()
+                        .filter(word -> !word.chars().allMatch(Character::isDigit))
+                        .toList();
+        if (words.isEmpty() || isKeyWord(words.getLast(), type)) {
+            return false;
+        }
+        List<String> typeWords = singular(type);
+        boolean endsWithType =
+                words.size() >= typeWords.size()
+                        && words.subList(words.size() - typeWords.size(), words.size())
+                                .equals(typeWords);
+        if (endsWithType) {
+            return words.size() > typeWords.size() && COUNTS.contains(words.getFirst());
+        }
+        return !words.stream()
+                .allMatch(word ->
+                        ROLES.contains(word)
+                                || SELF_WORDS.contains(word)
+                                || NEUTRAL.contains(word)
+                                || typeWords.contains(word)
+                                || word.equals("by"));
+    }
+
+    /** Also without a border, as in customerid or parentid, but not the end of paid. */
+    private static boolean isKeyWord(String word, String type) {
+        return KEY_WORDS.stream()
+                .filter(word::endsWith)
+                .map(key -> word.substring(0, word.length() - key.length()))
+                .anyMatch(rest ->
+                        rest.isEmpty()
+                                || ROLES.contains(rest)
+                                || SELF_WORDS.contains(rest)
+                                || String.join("", singular(type)).endsWith(rest));
+    }
 
     /** Whether the column's name contains the type's: billing_customer_id names Customer. */
     static boolean names(String column, String type) {

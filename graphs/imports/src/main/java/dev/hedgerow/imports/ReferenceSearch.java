@@ -91,10 +91,16 @@ final class ReferenceSearch {
                 || (own && draft.profile.isOwn(column))) {
             return Optional.empty();
         }
+        boolean sameName =
+                key.name().equalsIgnoreCase(column.name()) && ReferenceNames.isSpecific(key.name());
+        if (format == ValueFormat.INTEGER
+                && !sameName
+                && ReferenceNames.isQuantity(column.name(), target.profile.type())) {
+            return Optional.empty();
+        }
         boolean named =
                 ReferenceNames.names(column.name(), target.profile.type())
-                        || (key.name().equalsIgnoreCase(column.name())
-                                && ReferenceNames.isSpecific(key.name()))
+                        || sameName
                         || (draft == target && ReferenceNames.isSelf(column.name()));
         boolean text =
                 format == ValueFormat.TEXT

@@ -42,7 +42,6 @@ final class RowConversion {
     private final Map<End, long[]> matches = new LinkedHashMap<>();
     private final RowFiles output;
     private final RowFiles more;
-    private long rows;
 
     RowConversion(Schema schema, List<TableLayout> layouts, ImportOptions options, Path folder) {
         this.layouts = layouts;
@@ -60,16 +59,13 @@ final class RowConversion {
         try (output;
                 more) {
             for (TableLayout layout : layouts) {
-                long before = rows;
+                problems.addNonFinite(layout);
                 layout.properties()
                         .forEach((property, column) -> problems.addDoubt(layout, property, column));
-                for (InputFile file : layout.table().files()) {
-                    file.read(row -> {
-                        rows++;
-                        convert(layout, row, rows - before);
-                    });
-                    output.close();
-                }
+                RowPosition.read(
+                        layout.table(),
+                        (row, position) -> convert(layout, row, position),
+                        output::close);
             }
             current.filter(_ -> !options.sync())
                     .ifPresent(graph ->
@@ -97,8 +93,8 @@ final class RowConversion {
         return incomplete;
     }
 
-    private void convert(TableLayout layout, Row.NodeRow row, long number) {
-        Optional<List<Object>> identity = KeyIndex.identity(layout, row, number);
+    private void convert(TableLayout layout, Row.NodeRow row, RowPosition position) {
+        Optional<List<Object>> identity = KeyIndex.identity(layout, row, position);
         if (identity.isEmpty()) {
             RowProblem.Kind kind =
                     layout.isEdge() ? RowProblem.Kind.NO_END : RowProblem.Kind.NO_KEY;
@@ -106,15 +102,15 @@ final class RowConversion {
             return;
         }
         List<Object> key = identity.get();
-        if (!index.counts(layout, key, number)) {
+        if (!index.counts(layout, key, position.inTable())) {
             String example = "%s in line %d".formatted(text(key), row.place().line());
             problems.add(RowProblem.Kind.REPEATED_KEY, layout, keyColumns(layout), example);
             return;
         }
         if (layout.isEdge()) {
-            edge(layout, row, key, values(layout, row, number));
+            edge(layout, row, key, values(layout, row, position));
         } else {
-            node(layout, row, key, values(layout, row, number));
+            node(layout, row, key, values(layout, row, position));
         }
     }
 
@@ -136,11 +132,13 @@ final class RowConversion {
     }
 
     private static Map<String, @Nullable Object> values(
-            TableLayout layout, Row.NodeRow row, long number) {
+            TableLayout layout, Row.NodeRow row, RowPosition position) {
         var values = new LinkedHashMap<String, @Nullable Object>();
         layout.type().key().stream()
                 .filter(property -> !layout.properties().containsKey(property))
-                .forEach(property -> values.put(property.name(), number));
+                .forEach(property ->
+                        position.value(layout, property)
+                                .ifPresent(value -> values.put(property.name(), value)));
         layout.properties()
                 .forEach((property, column) -> {
                     Object cell = row.values().get(column.name());

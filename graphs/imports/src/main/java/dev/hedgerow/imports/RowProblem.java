@@ -35,7 +35,9 @@ public record RowProblem(
         /** The separator in 1.000 can mean thousands or decimals. The property's type decides. */
         UNCLEAR_NUMBER,
         /** The amounts have different currencies, or only some have one. They stay text. */
-        MIXED_CURRENCIES
+        MIXED_CURRENCIES,
+        /** The cell has NaN or an infinity, which becomes null. */
+        NOT_FINITE
     }
 
     public RowProblem {

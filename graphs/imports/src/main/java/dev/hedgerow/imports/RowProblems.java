@@ -63,6 +63,24 @@ final class RowProblems {
                 });
     }
 
+    /** Adds the columns with NaN or infinities, also those that have no other value. */
+    void addNonFinite(TableLayout layout) {
+        for (ColumnProfile column : layout.table().columns()) {
+            if (column.nonFinite() > 0) {
+                var entry = new Entry();
+                entry.rows = column.nonFinite();
+                entry.examples.addAll(column.nonFiniteWords());
+                entries.put(
+                        new Subject(
+                                RowProblem.Kind.NOT_FINITE,
+                                layout.table().name(),
+                                column.name(),
+                                layout.type().name()),
+                        entry);
+            }
+        }
+    }
+
     List<RowProblem> all() {
         return entries.entrySet().stream()
                 .map(entry -> {

@@ -88,7 +88,9 @@ final class SchemaText {
         Map<String, String> names = ColumnNames.properties(draft.profile);
         List<String> key = new ArrayList<>();
         if (draft.key.isEmpty() && draft.isNumbered) {
-            text.append("    ").append(ColumnNames.ROW_NUMBER).append(": I64 @key\n");
+            key.add(unused(ColumnNames.SOURCE_FILE, names));
+            key.add(unused(ColumnNames.ROW_NUMBER, names));
+            text.append("    %s: String%n    %s: I64%n".formatted(key.getFirst(), key.getLast()));
         }
         for (ColumnProfile column : draft.profile.columns()) {
             if (column.format().isEmpty() || isLeftOut.test(column.name())) {
@@ -105,10 +107,16 @@ final class SchemaText {
             }
             text.append(isKey && draft.key.size() == 1 ? " @key" : "").append('\n');
         }
-        if (draft.key.size() > 1) {
-            draft.key.forEach(column -> key.add(names.getOrDefault(column, column)));
+        draft.key.forEach(column -> key.add(names.getOrDefault(column, column)));
+        if (key.size() > 1) {
             text.append("    @key(").append(String.join(", ", key)).append(")\n");
         }
+    }
+
+    private static String unused(String name, Map<String, String> names) {
+        return names.values().stream().anyMatch(name::equalsIgnoreCase)
+                ? unused(name + "_", names)
+                : name;
     }
 
     private static boolean isRenamed(TableDraft draft, ColumnProfile column) {

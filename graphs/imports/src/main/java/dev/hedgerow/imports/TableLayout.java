@@ -71,6 +71,13 @@ final class TableLayout {
                                 .findFirst())
                 .or(() ->
                         types.stream()
+                                .filter(type ->
+                                        type.renamedFrom()
+                                                .filter(table.type()::equalsIgnoreCase)
+                                                .isPresent())
+                                .findFirst())
+                .or(() ->
+                        types.stream()
                                 .filter(type -> guess && overlap(type, table) >= OVERLAP_MIN)
                                 .max(Comparator.comparingDouble(type -> overlap(type, table))));
     }
@@ -104,13 +111,20 @@ final class TableLayout {
         for (Property property : type.properties()) {
             String column = ColumnNames.columnOf(property.description()).orElse("");
             table.column(column)
+                    .or(() -> column(names, property.name()))
                     .or(() ->
-                            table.columns().stream()
-                                    .filter(c ->
-                                            property.name().equalsIgnoreCase(names.get(c.name())))
-                                    .findFirst())
+                            property.renamedFrom()
+                                    .filter(old -> type.property(old).isEmpty())
+                                    .flatMap(old -> column(names, old)))
                     .ifPresent(found -> properties.put(property, found));
         }
+    }
+
+    /** The column that would become a property of this name. */
+    private Optional<ColumnProfile> column(Map<String, String> names, String property) {
+        return table.columns().stream()
+                .filter(c -> property.equalsIgnoreCase(names.get(c.name())))
+                .findFirst();
     }
 
     private void addEnds(Schema schema) {
@@ -165,6 +179,13 @@ final class TableLayout {
 
     boolean isEdge() {
         return type instanceof EdgeType;
+    }
+
+    /** Whether a key property without a column has this name, or begins with it. */
+    boolean isKeyedBy(String name) {
+        return type.key().stream()
+                .anyMatch(property ->
+                        !properties.containsKey(property) && property.name().startsWith(name));
     }
 
     /** The properties that have a column. */

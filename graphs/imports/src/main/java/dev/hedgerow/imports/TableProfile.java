@@ -84,6 +84,10 @@ final class TableProfile {
                                 columns.computeIfAbsent(name, ColumnProfile::new).add(value));
             });
             file.leftOut().forEach(columns::remove);
+            file.exactTypes()
+                    .forEach((column, declared) ->
+                            Optional.ofNullable(columns.get(column))
+                                    .ifPresent(profile -> profile.setExactType(declared)));
             file.choice()
                     .types()
                     .forEach((column, chosen) ->

@@ -15,6 +15,7 @@ import java.util.Optional;
  */
 public record Annotation(String name, Optional<Object> argument, Map<String, Object> options) {
     public static final String DESCRIPTION = "description";
+    public static final String RENAME_FROM = "rename_from";
     public static final String INSTRUCTION = "instruction";
     public static final String EMBED = "embed";
 

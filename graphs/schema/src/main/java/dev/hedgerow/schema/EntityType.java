@@ -44,4 +44,9 @@ public sealed interface EntityType permits NodeType, EdgeType {
     default Optional<String> instruction() {
         return Annotation.text(annotations(), Annotation.INSTRUCTION);
     }
+
+    /** The earlier name, from {@code @rename_from}. */
+    default Optional<String> renamedFrom() {
+        return Annotation.text(annotations(), Annotation.RENAME_FROM);
+    }
 }

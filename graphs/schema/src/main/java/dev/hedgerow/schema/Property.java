@@ -34,6 +34,11 @@ public record Property(
         return Annotation.text(annotations, Annotation.DESCRIPTION);
     }
 
+    /** The earlier name, from {@code @rename_from}. */
+    public Optional<String> renamedFrom() {
+        return Annotation.text(annotations, Annotation.RENAME_FROM);
+    }
+
     /** How a merge resolves the property if both sides changed it. */
     public MergePolicy merge() {
         return Annotation.text(annotations, "merge")

@@ -103,4 +103,20 @@ class ImportTest {
         assertThat(created.code()).as(created.err()).isZero();
         assertThat(created.out()).contains("Using the schema of clients.pg", "1 Client");
     }
+
+    @Test
+    void fileWithoutAKeyNeverOverwritesEarlierRows() throws IOException {
+        write("events-01.csv", "kind,amount", "in,10", "in,10");
+        write("events-02.csv", "kind,amount", "out,7", "out,7");
+        assertThat(run("import", "events", "events-01.csv", "--yes").code()).isZero();
+        assertThat(run("import", "events", "events-02.csv", "--yes").out())
+                .contains("2 Event added")
+                .doesNotContain("updated");
+
+        write("events-02.csv", "kind,amount", "in,1", "in,1");
+        Result refused = run("import", "events", "events-02.csv", "--yes");
+
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.err()).contains("give the file a new name");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.Schema.Plan;
@@ -59,6 +60,9 @@ final class GraphUpdate {
         } else if (!rules.yes()) {
             answer(proposal, plan, preview);
         }
+        if (!rules.sync()) {
+            refuseOverwrites(proposal, preview);
+        }
         if (plan.steps().isEmpty() && preview.counts().isEmpty()) {
             return session.json() && rules.yes() ? answer(proposal, plan, preview) : 0;
         }
@@ -71,6 +75,20 @@ final class GraphUpdate {
             return 1;
         }
         return write(proposal, plan, text, folder);
+    }
+
+    /** Without a key, a changed row is usually a new one that has the position of an old one. */
+    private static void refuseOverwrites(Proposal proposal, WriteResult preview) {
+        for (String type : proposal.positionalTypes()) {
+            Counts counts = preview.counts().get(type);
+            if (counts != null && counts.updated() + counts.deleted() > 0) {
+                throw HedgerowException.of(
+                        Failure.ROWS_INVALID,
+                        ("%s has no key, and an earlier file of the same name had other rows; nothing was written."
+                                        + " To add the rows, give the file a new name. To replace all rows of the type, use --sync")
+                                .formatted(type));
+            }
+        }
     }
 
     private int write(Proposal proposal, Plan plan, String text, Path folder) throws IOException {

@@ -147,6 +147,9 @@ final class ProposalText {
                     case NO_END, NO_KEY ->
                             "%s without a usable value in %s, such as %s; they are left out"
                                     .formatted(rows, column, examples);
+                    case NOT_FINITE ->
+                            "%s with %s in %s, which no property can hold; these values become null"
+                                    .formatted(rows, examples, column);
                     case UNCLEAR_NUMBER -> unclear(column, type, examples);
                     case MIXED_CURRENCIES ->
                             "%s has different currencies, or only some values have one, such as %s; its type is %s"

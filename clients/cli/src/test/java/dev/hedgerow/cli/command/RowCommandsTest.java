@@ -164,6 +164,7 @@ class RowCommandsTest {
                    {"name": "id", "type": "String"}, {"name": "zip", "type": "String"}]}],
                  "edges": []}\
                 """);
+        hasNoRelease();
         node.answers(
                 "/v1/graphs/shop/find",
                 """
@@ -176,7 +177,7 @@ class RowCommandsTest {
         int code = run("update", "shop@b", "Customer", "--where", "zip=1", "--set", "zip=02134");
 
         assertThat(code).isZero();
-        assertThat(node.asked().get(1)).contains("\"where\":{\"zip\":\"1\"}", "\"at\":\"b\"");
+        assertThat(node.asked().get(2)).contains("\"where\":{\"zip\":\"1\"}", "\"at\":\"b\"");
         assertThat(node.asked().getLast())
                 .contains(
                         """
@@ -210,6 +211,7 @@ class RowCommandsTest {
                 {"graph": "shop", "branch": "main", "commit": "co_1", "version": 1, "text": "",
                  "nodes": [{"name": "Book", "key": ["id"], "properties": []}], "edges": []}\
                 """);
+        hasNoRelease();
         node.answers(
                 "/v1/graphs/shop/find",
                 """
@@ -239,6 +241,7 @@ class RowCommandsTest {
                 {"graph": "shop", "branch": "main", "commit": "co_1", "version": 1, "text": "",
                  "nodes": [], "edges": []}\
                 """);
+        hasNoRelease();
         node.answers(
                 "/v1/graphs/shop/find",
                 "{\"graph\": \"shop\", \"branch\": \"main\", \"commit\": \"co_1\", \"rows\": []}");
@@ -247,5 +250,14 @@ class RowCommandsTest {
 
         assertThat(node.err() + node.out()).contains("No Customer has these values");
         assertThat(node.asked()).noneMatch(each -> each.contains("/load"));
+    }
+
+    private void hasNoRelease() {
+        node.answers(
+                "/v1/graphs/shop/release",
+                """
+                {"graph": "shop", "branch": "main", "freshness": {"state": "fresh", "commits": 0, "lagMs": 0,
+                 "head": "co_1", "headAt": "2026-01-01T00:00:00Z", "visible": "co_1", "visibleAt": "2026-01-01T00:00:00Z"}}\
+                """);
     }
 }

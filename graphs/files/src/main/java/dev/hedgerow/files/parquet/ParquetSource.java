@@ -1,57 +1,144 @@
 package dev.hedgerow.files.parquet;
 
-import dev.hardwood.InputFile;
-import dev.hardwood.reader.ParquetFileReader;
-import dev.hardwood.reader.RowReader;
 import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.LogLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger.Level;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.column.page.PageReadStore;
+import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.io.ColumnIOFactory;
+import org.apache.parquet.io.RecordReader;
+import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a Parquet file; see {@link dev.hedgerow.files.Parquet}. */
+/** Reads the rows of a Parquet file on the caller's thread; see {@link Parquet}. */
 public final class ParquetSource implements RowSource {
-    static {
-        // at INFO, Hardwood prints which CPU instructions it uses
-        LogLevels.set("dev.hardwood", Level.WARNING);
-    }
+    /** The length of the footer, and the magic number. */
+    private static final int TAIL_BYTES = 8;
+
+    /** The heap that a byte of the footer can take once it is decoded. */
+    private static final int FOOTER_FACTOR = 24;
 
     private final Path file;
+    private final Parquet.Memory memory;
+    private final FileChannel channel;
     private final long bytes;
-    private final ParquetFileReader reader;
-    private final RowReader rows;
-    private final long total;
+    private final FileMetaData footer;
+    private final Field schema;
+    private final MessageType physical;
+    private final Iterator<RowGroup> groups;
+    private final Map<ColumnDescriptor, ColumnPages> columns = new LinkedHashMap<>();
+    private @Nullable RecordReader<Map<String, @Nullable Object>> records;
+    private long footerBytes;
+    private long leftInGroup;
     private long number;
 
-    public ParquetSource(Path file) {
+    public ParquetSource(Path file, Parquet.Memory memory) {
         this.file = file;
+        this.memory = memory;
         try {
-            this.bytes = Files.size(file);
-            this.reader = ParquetFileReader.open(InputFile.of(file));
+            channel = FileChannel.open(file);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + file);
+        }
+        try {
+            bytes = channel.size();
+            footer = readFooter();
+            schema = Field.root(footer.getSchema());
+            physical =
+                    new MessageType(
+                            "row", schema.children().stream().map(Field::physical).toList());
+            groups = footer.getRow_groups().iterator();
         } catch (IOException | RuntimeException e) {
+            close();
             throw failed(e);
         }
-        this.total = reader.getFileMetaData().numRows();
-        this.rows = reader.rowReader();
     }
 
+    private FileMetaData readFooter() throws IOException {
+        long end = Math.max(0, channel.size() - TAIL_BYTES);
+        byte[] tail = new FileBytes(channel, end).readNBytes(TAIL_BYTES);
+        String text = new String(tail, StandardCharsets.ISO_8859_1);
+        if (tail.length < TAIL_BYTES || !text.endsWith("PAR1")) {
+            throw new IOException(
+                    text.endsWith("PARE")
+                            ? "it is encrypted"
+                            : "it is cut off, or has another format");
+        }
+        int length = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getInt();
+        if (length <= 0 || length > end) {
+            throw new IOException("its footer is damaged");
+        }
+        memory.reserve((long) FOOTER_FACTOR * length);
+        footerBytes = (long) FOOTER_FACTOR * length;
+        FileMetaData read = new FileBytes(channel, end - length).next(new FileMetaData());
+        if (read.isSetEncryption_algorithm()) {
+            throw new IOException("it is encrypted");
+        }
+        return read;
+    }
+
+    /** See {@link Parquet#exactTypes}. */
+    public Map<String, String> exactTypes() {
+        var types = new LinkedHashMap<String, String>();
+        try {
+            for (Field column : schema.children()) {
+                if (!column.isRepeated()) {
+                    ParquetValue.exactType(column)
+                            .ifPresent(type -> types.put(column.name(), type));
+                }
+            }
+        } catch (RuntimeException e) {
+            throw failed(e);
+        }
+        return types;
+    }
+
+    /**
+     * The decoders fail on damaged data in many ways, and only our own messages explain anything.
+     */
     private HedgerowException failed(Exception cause) {
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof HedgerowException limit) {
+                return HedgerowException.causedBy(
+                        limit,
+                        limit.failure(),
+                        "Cannot read %s: %s".formatted(file, limit.getMessage()));
+            }
+        }
+        boolean explains =
+                cause instanceof IOException
+                        || cause instanceof UncheckedIOException
+                        || cause.getClass() == IllegalArgumentException.class;
+        String problem =
+                explains && cause.getMessage() != null ? cause.getMessage() : "it is damaged";
+        String place = number == 0 ? "" : " after row %,d".formatted(number);
         return HedgerowException.causedBy(
                 cause,
-                Failure.INPUT_OUTPUT,
-                "Cannot read %s as a Parquet file: %s".formatted(file, cause.getMessage()));
+                Failure.ROWS_INVALID,
+                "Cannot read %s as a Parquet file%s: %s".formatted(file, place, problem));
     }
 
     @Override
@@ -62,33 +149,77 @@ public final class ParquetSource implements RowSource {
     @Override
     public Optional<Row> next() {
         try {
-            if (!rows.hasNext()) {
-                return Optional.empty();
+            while (leftInGroup <= 0) {
+                if (!groups.hasNext()) {
+                    return Optional.empty();
+                }
+                open(groups.next());
             }
-            rows.next();
-            number++;
-            var values = new LinkedHashMap<String, @Nullable Object>();
-            for (int i = 0; i < rows.getFieldCount(); i++) {
-                values.put(
-                        rows.getFieldName(i),
-                        rows.isNull(i) ? null : ParquetValue.raw(rows.getValue(i)));
-            }
+            Map<String, @Nullable Object> values = Objects.requireNonNull(records).read();
+            leftInGroup--;
             return Optional.of(
                     new Row.NodeRow(
-                            new SourceLocation(name(), number),
+                            new SourceLocation(name(), ++number),
                             RowOperation.DEFAULT,
                             JsonObjects.TYPE,
                             Optional.empty(),
                             Optional.empty(),
                             values));
-        } catch (UncheckedIOException | IllegalStateException | UnsupportedOperationException e) {
+        } catch (RuntimeException e) {
             throw failed(e);
         }
     }
 
+    private void open(RowGroup group) {
+        releaseColumns();
+        leftInGroup = group.getNum_rows();
+        if (leftInGroup <= 0) {
+            return;
+        }
+        List<ColumnDescriptor> leaves = physical.getColumns();
+        for (int i = 0; i < leaves.size(); i++) {
+            ColumnChunk chunk = group.getColumns().get(i);
+            if (chunk.isSetFile_path() && !chunk.getFile_path().isEmpty()) {
+                throw new IllegalArgumentException("its data is in other files");
+            }
+            boolean isFlat = leaves.get(i).getMaxRepetitionLevel() == 0;
+            long values = chunk.getMeta_data().getNum_values();
+            if (isFlat ? values != leftInGroup : values < leftInGroup) {
+                throw new IllegalArgumentException("its columns have different numbers of rows");
+            }
+            columns.put(
+                    leaves.get(i),
+                    new ColumnPages(channel, chunk.getMeta_data(), leaves.get(i), memory));
+        }
+        var pages =
+                new PageReadStore() {
+                    @Override
+                    public PageReader getPageReader(ColumnDescriptor column) {
+                        return Objects.requireNonNull(columns.get(column));
+                    }
+
+                    @Override
+                    public long getRowCount() {
+                        return group.getNum_rows();
+                    }
+                };
+        records =
+                new ColumnIOFactory(footer.getCreated_by())
+                        .getColumnIO(physical)
+                        .getRecordReader(pages, new RowAssembler(schema));
+    }
+
+    private void releaseColumns() {
+        records = null;
+        columns.values().forEach(ColumnPages::close);
+        columns.clear();
+    }
+
     @Override
     public long bytesRead() {
-        return total == 0 ? bytes : bytes * number / total;
+        return footer.getNum_rows() <= number
+                ? bytes
+                : (long) ((double) bytes * number / footer.getNum_rows());
     }
 
     @Override
@@ -98,9 +229,11 @@ public final class ParquetSource implements RowSource {
 
     @Override
     public void close() {
-        rows.close();
+        releaseColumns();
+        memory.release(footerBytes);
+        footerBytes = 0;
         try {
-            reader.close();
+            channel.close();
         } catch (IOException e) {
             throw failed(e);
         }

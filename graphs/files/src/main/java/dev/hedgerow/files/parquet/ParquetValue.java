@@ -1,54 +1,200 @@
 package dev.hedgerow.files.parquet;
 
-import dev.hardwood.row.PqList;
-import dev.hardwood.row.PqMap;
-import dev.hardwood.row.PqStruct;
 import java.math.BigDecimal;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.LogicalType;
+import org.apache.parquet.format.TimeUnit;
+import org.apache.parquet.format.Type;
 
-/** Converts values of Parquet to the raw values of a row. */
+/** Converts physical values to the raw values of a row (LogicalTypes.md of parquet-format). */
 final class ParquetValue {
+    /** The Julian day of 1970-01-01. */
+    private static final long JULIAN_EPOCH = 2_440_588;
+
+    private static final int DIGITS_MAX = 1_000;
+
     private ParquetValue() {}
 
-    static @Nullable Object raw(@Nullable Object value) {
-        return switch (value) {
-            case null -> null;
-            case Integer number -> number.longValue();
-            case Short number -> number.longValue();
-            case Byte number -> number.longValue();
-            case Float number -> Float.isFinite(number) ? new BigDecimal(number.toString()) : null;
-            case Double number ->
-                    Double.isFinite(number) ? new BigDecimal(number.toString()) : null;
-            case LocalDateTime time -> time.toInstant(ZoneOffset.UTC).toString();
-            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
-            case PqList list -> {
-                var values = new ArrayList<@Nullable Object>();
-                list.values().forEach(element -> values.add(raw(element)));
-                yield values;
-            }
-            case PqStruct struct -> {
-                var members = new LinkedHashMap<String, @Nullable Object>();
-                for (int i = 0; i < struct.getFieldCount(); i++) {
-                    members.put(
-                            struct.getFieldName(i),
-                            struct.isNull(i) ? null : raw(struct.getValue(i)));
-                }
-                yield members;
-            }
-            case PqMap map -> {
-                var members = new LinkedHashMap<String, @Nullable Object>();
-                for (PqMap.Entry entry : map.getEntries()) {
-                    members.put(String.valueOf(entry.getKey()), raw(entry.getValue()));
-                }
-                yield members;
-            }
-            case String _, Boolean _, Long _, BigDecimal _ -> value;
-            case Object other -> other.toString();
-        };
+    /** The conversion for a column of 32 or 64 bit integers. */
+    static LongFunction<Object> ofInteger(Field field) {
+        LogicalType logical = field.logical();
+        if (isUnsigned(field)) {
+            return field.element().getType() == Type.INT32
+                    ? number -> Integer.toUnsignedLong((int) number)
+                    : number ->
+                            number >= 0
+                                    ? (Object) number
+                                    : new BigInteger(Long.toUnsignedString(number));
+        }
+        if (isDecimal(field)) {
+            int scale = scale(field);
+            return number -> BigDecimal.valueOf(number, scale);
+        }
+        if (logical.isSetDATE() || field.is(ConvertedType.DATE)) {
+            return days -> LocalDate.ofEpochDay(days).toString();
+        }
+        if (logical.isSetTIMESTAMP()
+                || field.is(ConvertedType.TIMESTAMP_MILLIS, ConvertedType.TIMESTAMP_MICROS)) {
+            ChronoUnit unit =
+                    logical.isSetTIMESTAMP() ? unit(logical.getTIMESTAMP().getUnit()) : unit(field);
+            return time -> Instant.EPOCH.plus(time, unit).toString();
+        }
+        if (logical.isSetTIME() || field.is(ConvertedType.TIME_MILLIS, ConvertedType.TIME_MICROS)) {
+            ChronoUnit unit = logical.isSetTIME() ? unit(logical.getTIME().getUnit()) : unit(field);
+            return time ->
+                    Duration.of(time, unit).equals(Duration.ofDays(1))
+                            ? "24:00"
+                            : LocalTime.ofNanoOfDay(Duration.of(time, unit).toNanos()).toString();
+        }
+        return number -> number;
+    }
+
+    /** The conversion for a column of byte arrays. */
+    static Function<byte[], Object> ofBytes(Field field) {
+        LogicalType logical = field.logical();
+        if (field.element().getType() == Type.INT96) {
+            return ParquetValue::impalaTimestamp;
+        }
+        if (logical.isSetSTRING()
+                || logical.isSetENUM()
+                || logical.isSetJSON()
+                || field.is(ConvertedType.UTF8, ConvertedType.ENUM, ConvertedType.JSON)) {
+            return ParquetValue::text;
+        }
+        if (isDecimal(field)) {
+            int scale = scale(field);
+            return bytes -> decimal(bytes, scale);
+        }
+        if (logical.isSetUUID()) {
+            return bytes ->
+                    new UUID(
+                                    ByteBuffer.wrap(bytes).getLong(),
+                                    ByteBuffer.wrap(bytes).getLong(Long.BYTES))
+                            .toString();
+        }
+        if (logical.isSetFLOAT16()) {
+            return bytes -> of(Float.float16ToFloat(little(bytes).getShort()));
+        }
+        return field.is(ConvertedType.INTERVAL)
+                ? ParquetValue::interval
+                : Base64.getEncoder()::encodeToString;
+    }
+
+    /** The shortest decimal that identifies a finite number. */
+    static Object of(float number) {
+        return Float.isFinite(number)
+                ? new BigDecimal(Float.toString(number))
+                : (Object) (double) number;
+    }
+
+    static Object of(double number) {
+        return Double.isFinite(number) ? BigDecimal.valueOf(number) : (Object) number;
+    }
+
+    /** The type in the schema language of a column whose numbers neither I64 nor F64 can hold. */
+    static Optional<String> exactType(Field field) {
+        if (isUnsigned(field) && field.element().getType() == Type.INT64) {
+            return Optional.of("U64");
+        }
+        int precision =
+                field.logical().isSetDECIMAL()
+                        ? field.logical().getDECIMAL().getPrecision()
+                        : field.element().getPrecision();
+        return isDecimal(field) && precision > 0 && precision <= 38 && scale(field) <= precision
+                ? Optional.of("Decimal(%d,%d)".formatted(precision, scale(field)))
+                : Optional.empty();
+    }
+
+    private static boolean isUnsigned(Field field) {
+        return field.logical().isSetINTEGER()
+                ? !field.logical().getINTEGER().isIsSigned()
+                : field.is(
+                        ConvertedType.UINT_8,
+                        ConvertedType.UINT_16,
+                        ConvertedType.UINT_32,
+                        ConvertedType.UINT_64);
+    }
+
+    private static boolean isDecimal(Field field) {
+        return field.logical().isSetDECIMAL() || field.is(ConvertedType.DECIMAL);
+    }
+
+    private static int scale(Field field) {
+        int scale =
+                field.logical().isSetDECIMAL()
+                        ? field.logical().getDECIMAL().getScale()
+                        : field.element().getScale();
+        if (scale < 0 || scale > DIGITS_MAX) {
+            throw new IllegalArgumentException(
+                    "column '%s' has the scale %d".formatted(field.name(), scale));
+        }
+        return scale;
+    }
+
+    private static Object decimal(byte[] bytes, int scale) {
+        if (bytes.length > DIGITS_MAX) {
+            throw new IllegalArgumentException("a decimal has %,d bytes".formatted(bytes.length));
+        }
+        return new BigDecimal(new BigInteger(bytes), scale);
+    }
+
+    private static ChronoUnit unit(TimeUnit unit) {
+        return unit.isSetMILLIS()
+                ? ChronoUnit.MILLIS
+                : unit.isSetMICROS() ? ChronoUnit.MICROS : ChronoUnit.NANOS;
+    }
+
+    private static ChronoUnit unit(Field field) {
+        return field.is(ConvertedType.TIME_MILLIS, ConvertedType.TIMESTAMP_MILLIS)
+                ? ChronoUnit.MILLIS
+                : ChronoUnit.MICROS;
+    }
+
+    private static Object text(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        try {
+            return text.indexOf('\uFFFD') < 0
+                    ? text
+                    : StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("a string is not UTF-8", e);
+        }
+    }
+
+    private static Object impalaTimestamp(byte[] bytes) {
+        long nanos = little(bytes).getLong();
+        long day = little(bytes).getInt(Long.BYTES);
+        return Instant.EPOCH.plus(day - JULIAN_EPOCH, ChronoUnit.DAYS).plusNanos(nanos).toString();
+    }
+
+    /** Months, days and milliseconds as a duration of ISO 8601. */
+    private static Object interval(byte[] bytes) {
+        ByteBuffer parts = little(bytes);
+        return "P%sM%sDT%sS"
+                .formatted(
+                        Integer.toUnsignedString(parts.getInt()),
+                        Integer.toUnsignedString(parts.getInt()),
+                        BigDecimal.valueOf(Integer.toUnsignedLong(parts.getInt()), 3)
+                                .stripTrailingZeros()
+                                .toPlainString());
+    }
+
+    private static ByteBuffer little(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 }

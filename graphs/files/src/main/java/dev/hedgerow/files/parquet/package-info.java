@@ -1,4 +1,8 @@
-/** Reads Apache Parquet files through Hardwood, which needs no Hadoop. */
+/**
+ * Reads Apache Parquet files. The decoders and the record assembly are those of parquet-java. Its
+ * file reader needs Hadoop and has no memory limit, so {@code ColumnPages} feeds them page by page
+ * (decision 0025).
+ */
 @NullMarked
 package dev.hedgerow.files.parquet;
 

@@ -55,13 +55,18 @@ public final class ColumnProfile {
                     ValueFormat.AMOUNT_POINT,
                     ValueFormat.AMOUNT_COMMA,
                     ValueFormat.REAL,
+                    ValueFormat.EXACT,
                     ValueFormat.TEXT);
 
     private static final Set<ValueFormat> AMOUNTS =
             EnumSet.of(ValueFormat.AMOUNT_POINT, ValueFormat.AMOUNT_COMMA);
 
     private static final Set<ValueFormat> WITH_POINT =
-            EnumSet.of(ValueFormat.DECIMAL, ValueFormat.AMOUNT_POINT, ValueFormat.REAL);
+            EnumSet.of(
+                    ValueFormat.DECIMAL,
+                    ValueFormat.AMOUNT_POINT,
+                    ValueFormat.REAL,
+                    ValueFormat.EXACT);
 
     /** A column with more repeated values than one in this number is no key. */
     private static final int VALUES_PER_REPEAT = 20;
@@ -78,6 +83,10 @@ public final class ColumnProfile {
     private Optional<LongSet> distinct = Optional.of(new LongSet());
     private long values;
     private long repeated;
+    private long nonFinite;
+    private final Set<String> nonFiniteWords = new TreeSet<>();
+    private int wholeDigits;
+    private Optional<String> exactType = Optional.empty();
     private boolean hasFewValues;
     private Optional<DecimalMark> fileMark = Optional.empty();
     private Optional<String> chosenType = Optional.empty();
@@ -95,7 +104,13 @@ public final class ColumnProfile {
     }
 
     /** Adds the value of the next row. */
-    public void add(@Nullable Object raw) {
+    public void add(@Nullable Object cell) {
+        NonFinite.first(cell)
+                .ifPresent(number -> {
+                    nonFinite++;
+                    nonFiniteWords.add(number.toString());
+                });
+        Object raw = NonFinite.asNull(cell);
         if (raw == null) {
             return;
         }
@@ -114,6 +129,7 @@ public final class ColumnProfile {
         if (isShortNumber(value)) {
             formats.retainAll(NUMBERS);
             amounts.addPlain(value.toString());
+            wholeDigits = Math.max(wholeDigits, value.toString().length());
         } else if (formats.size() > 1) {
             formats.removeIf(format -> !hasFormat(format, value));
             if (formats.stream().anyMatch(AMOUNTS::contains)) {
@@ -137,9 +153,10 @@ public final class ColumnProfile {
                     truths.add(parsed);
                 }
             }
-            case DECIMAL, AMOUNT_POINT, AMOUNT_COMMA -> {
+            case DECIMAL, AMOUNT_POINT, AMOUNT_COMMA, EXACT -> {
                 if (parsed instanceof BigDecimal number) {
                     scales.merge(format, number.scale(), Math::max);
+                    wholeDigits = Math.max(wholeDigits, number.precision() - number.scale());
                 }
             }
             default -> {}
@@ -179,6 +196,11 @@ public final class ColumnProfile {
         }
         Set<ValueFormat> possible = EnumSet.of(ValueFormat.TEXT);
         possible.addAll(formats);
+        int scale = scales.getOrDefault(ValueFormat.EXACT, 0);
+        if (scale <= 0 || wholeDigits + scale > ValueFormat.EXACT_DIGITS) {
+            // long whole numbers are identifiers
+            possible.remove(ValueFormat.EXACT);
+        }
         if (truths.size() < 2) {
             // a column with Y alone can be anything
             possible.removeAll(EnumSet.of(ValueFormat.YES_NO, ValueFormat.Y_N, ValueFormat.T_F));
@@ -252,6 +274,24 @@ public final class ColumnProfile {
         chosenType = Optional.of(type);
     }
 
+    /**
+     * Sets the type that the file declares. It applies if the numbers need more than the usual
+     * types.
+     */
+    public void setExactType(String type) {
+        exactType = Optional.of(type);
+    }
+
+    /** The number of cells with NaN or an infinity, which count as null. */
+    public long nonFinite() {
+        return nonFinite;
+    }
+
+    /** Which of them occur. */
+    public List<String> nonFiniteWords() {
+        return List.copyOf(nonFiniteWords);
+    }
+
     /** The type of the column in the schema language. */
     public String type() {
         return chosenType.orElseGet(this::typeOfValues);
@@ -265,6 +305,13 @@ public final class ColumnProfile {
                 boolean isCount = scale == 0 && amounts.currency().isEmpty();
                 yield isCount ? "I64" : scale <= 2 ? "Decimal(18,2)" : "Decimal(18,4)";
             }
+            case EXACT ->
+                    exactType.orElse(
+                            "Decimal(%d,%d)"
+                                    .formatted(
+                                            ValueFormat.EXACT_DIGITS,
+                                            scales.getOrDefault(format, 0)));
+            case REAL, TEXT -> exactType.orElse(format.type());
             default -> format.type();
         };
     }
@@ -319,7 +366,8 @@ public final class ColumnProfile {
      * The value of a cell as a load accepts it; null for a null word. A value of another format
      * stays as it is, so that the load names it.
      */
-    public static @Nullable Object value(ValueFormat format, @Nullable Object raw) {
+    public static @Nullable Object value(ValueFormat format, @Nullable Object cell) {
+        Object raw = NonFinite.asNull(cell);
         if (raw == null) {
             return null;
         }

@@ -2,6 +2,8 @@ package dev.hedgerow.imports.column;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +27,10 @@ public enum ValueFormat {
     AMOUNT_POINT,
     /** {@code 1.200,50}, also with a currency. */
     AMOUNT_COMMA,
+    /** Numbers that a double holds without rounding, or that are a double with all its digits. */
     REAL,
+    /** Other numbers, with at most {@link #EXACT_DIGITS} digits. */
+    EXACT,
     DATE,
     DATE_TIME,
     /** {@code 31.12.2026} */
@@ -46,8 +51,11 @@ public enum ValueFormat {
 
     private static final int DOUBLE_DIGITS = 15;
 
+    /** The largest precision of a {@code Decimal}. */
+    static final int EXACT_DIGITS = 38;
+
     private static final Pattern NUMBER =
-            Pattern.compile("-?(0|[1-9][0-9]{0,29})?(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,3})?");
+            Pattern.compile("-?(0|[1-9][0-9]{0,37})?(\\.[0-9]{0,60})?([eE][+-]?[0-9]{1,3})?");
     private static final Pattern SHORT = Pattern.compile("[1-9][0-9]{0,14}");
 
     /**
@@ -65,6 +73,7 @@ public enum ValueFormat {
             case AMOUNT_POINT -> raw instanceof String text ? Amounts.withPoint(text) : null;
             case AMOUNT_COMMA -> raw instanceof String text ? Amounts.withComma(text) : null;
             case REAL -> real(raw);
+            case EXACT -> number(raw);
             case DATE, DATE_TIME, DATE_DOTS, DAY_FIRST, MONTH_FIRST ->
                     raw instanceof String text ? Moments.parse(this, text) : null;
             case TEXT_LIST ->
@@ -83,6 +92,7 @@ public enum ValueFormat {
             case INTEGER -> "I64";
             case DECIMAL, AMOUNT_POINT, AMOUNT_COMMA -> "Decimal(18,4)";
             case REAL -> "F64";
+            case EXACT -> "Decimal(38,18)";
             case DATE, DATE_DOTS, DAY_FIRST, MONTH_FIRST -> "Date";
             case DATE_TIME -> "DateTime";
             case TEXT_LIST -> "[String]";
@@ -161,8 +171,18 @@ public enum ValueFormat {
         boolean isLost =
                 !Double.isFinite(nearest)
                         || (nearest == 0 && number.signum() != 0)
-                        || (number.scale() <= 0 && number.precision() > DOUBLE_DIGITS);
+                        || (number.precision() > DOUBLE_DIGITS
+                                && (number.scale() == 0 || !isPrinted(nearest, number)));
         return isLost ? null : (Object) nearest;
+    }
+
+    /** Whether the number is the double, printed with the fewest digits or with a given number. */
+    private static boolean isPrinted(double value, BigDecimal number) {
+        return BigDecimal.valueOf(value).compareTo(number) == 0
+                || new BigDecimal(value)
+                                .round(new MathContext(number.precision(), RoundingMode.HALF_EVEN))
+                                .compareTo(number)
+                        == 0;
     }
 
     /** The text of any scalar, because one column can have numbers and texts. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The annotations of the schema language, where they are allowed, and their arguments. */
 final class AnnotationRules {
-    static final String RENAME_FROM = "rename_from";
+    static final String RENAME_FROM = Annotation.RENAME_FROM;
     private static final int TEXT_MAX = 10_000;
     private static final List<String> OF_PROPERTIES =
             List.of(

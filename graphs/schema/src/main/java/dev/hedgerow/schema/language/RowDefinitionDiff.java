@@ -95,7 +95,8 @@ final class RowDefinitionDiff {
         Optional<Property> old =
                 byNumber || same.isPresent()
                         ? same
-                        : SchemaDiff.renamedFrom(requested.annotations())
+                        : requested
+                                .renamedFrom()
                                 .filter(name -> after.property(name).isEmpty())
                                 .flatMap(before::property);
         if (old.isEmpty()) {

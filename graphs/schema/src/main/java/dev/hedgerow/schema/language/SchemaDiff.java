@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.language;
 
-import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -230,17 +229,7 @@ public final class SchemaDiff {
         Optional<T> same = old.apply(type.name());
         return same.isPresent()
                 ? same
-                : renamedFrom(type.annotations())
-                        .filter(name -> still.apply(name).isEmpty())
-                        .flatMap(old);
-    }
-
-    static Optional<String> renamedFrom(List<Annotation> annotations) {
-        return annotations.stream()
-                .filter(annotation -> annotation.name().equals(AnnotationRules.RENAME_FROM))
-                .findFirst()
-                .flatMap(Annotation::argument)
-                .map(Object::toString);
+                : type.renamedFrom().filter(name -> still.apply(name).isEmpty()).flatMap(old);
     }
 
     private void dropped(EntityType type) {

@@ -2421,7 +2421,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

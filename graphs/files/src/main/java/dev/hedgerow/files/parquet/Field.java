@@ -1,0 +1,84 @@
+package dev.hedgerow.files.parquet;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.LogicalType;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.schema.GroupType;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.apache.parquet.schema.Type;
+
+/** A node of a file's schema, which the footer lists depth-first. */
+record Field(SchemaElement element, List<Field> children) {
+    private static final int DEPTH_MAX = 32;
+    private static final int FIELDS_MAX = 10_000;
+
+    /** The root of the schema. */
+    static Field root(List<SchemaElement> elements) {
+        if (elements.size() > FIELDS_MAX) {
+            throw new IllegalArgumentException(
+                    "it has more than %,d columns".formatted(FIELDS_MAX));
+        }
+        return next(elements.iterator(), 0);
+    }
+
+    private static Field next(Iterator<SchemaElement> elements, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new IllegalArgumentException(
+                    "its columns are nested more than %d deep".formatted(DEPTH_MAX));
+        }
+        SchemaElement element = elements.next();
+        var children = new ArrayList<Field>();
+        for (int i = 0; i < element.getNum_children(); i++) {
+            children.add(next(elements, depth + 1));
+        }
+        if (children.stream().map(Field::name).distinct().count() < children.size()) {
+            throw new IllegalArgumentException("it has two columns with the same name");
+        }
+        return new Field(element, children);
+    }
+
+    String name() {
+        return element.getName();
+    }
+
+    boolean isGroup() {
+        return !children.isEmpty() || !element.isSetType();
+    }
+
+    boolean isRepeated() {
+        return element.getRepetition_type() == FieldRepetitionType.REPEATED;
+    }
+
+    /** The annotation of newer writers; none of its members is set if there is none. */
+    LogicalType logical() {
+        return element.isSetLogicalType() ? element.getLogicalType() : new LogicalType();
+    }
+
+    /** Whether it has one of the annotations that older writers use. */
+    boolean is(ConvertedType... types) {
+        return element.isSetConverted_type()
+                && List.of(types).contains(element.getConverted_type());
+    }
+
+    /** The physical type, without annotations. */
+    Type physical() {
+        var repetition = Type.Repetition.valueOf(element.getRepetition_type().name());
+        if (isGroup()) {
+            return new GroupType(
+                    repetition, name(), children.stream().map(Field::physical).toList());
+        }
+        String type = element.getType().name();
+        return new PrimitiveType(
+                repetition,
+                type.equals("BYTE_ARRAY")
+                        ? PrimitiveTypeName.BINARY
+                        : PrimitiveTypeName.valueOf(type),
+                element.getType_length(),
+                name());
+    }
+}
