@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.harness.GeneratedFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Generates the references of functions and procedures from their registries. */
@@ -36,6 +37,9 @@ final class ReferencePagesTest {
                     page.append("\n\n| function | description |\n|---|---|\n");
                     signatures.forEach(each -> page.append(row(each.text(), each.description())));
                 });
+        page.append("\n## Other names\n\n| name | function |\n|---|---|\n");
+        new TreeMap<>(FunctionLibrary.ALIASES)
+                .forEach((alias, name) -> page.append(row(alias, "`" + name + "`")));
         GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.RegularExpression;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,8 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A rule of a type, or an index. It refers to properties by number, so a rename does not affect it.
@@ -35,7 +34,8 @@ public sealed interface Constraint {
             case Index(_, Columns columns, Map<String, Object> options) ->
                     new Index(number, columns, options);
             case Range(_, int property, var min, var max) -> new Range(number, property, min, max);
-            case Check(_, int property, Pattern pattern) -> new Check(number, property, pattern);
+            case Check(_, int property, RegularExpression pattern) ->
+                    new Check(number, property, pattern);
         };
     }
 
@@ -111,18 +111,5 @@ public sealed interface Constraint {
     }
 
     /** A text, or each text of a list, contains a match of the pattern. */
-    record Check(int number, int property, Pattern pattern) implements Constraint {
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Check check
-                    && number == check.number
-                    && property == check.property
-                    && pattern.pattern().equals(check.pattern.pattern());
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * number + pattern.pattern().hashCode();
-        }
-    }
+    record Check(int number, int property, RegularExpression pattern) implements Constraint {}
 }

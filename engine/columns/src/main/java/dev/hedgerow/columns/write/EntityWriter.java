@@ -8,16 +8,18 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the changes of a statement against the schema, as far as this needs no complete graph, and
@@ -46,6 +48,19 @@ final class EntityWriter implements GraphWriter {
         return true;
     }
 
+    /** A {@code DateTime} is stored as an instant, and read in UTC. */
+    @Override
+    public Object asStored(Object value) {
+        return switch (value) {
+            case ZonedDateTime time -> time.withZoneSameInstant(ZoneOffset.UTC);
+            case List<?> list ->
+                    list.stream()
+                            .<@Nullable Object>map(each -> each == null ? null : asStored(each))
+                            .toList();
+            default -> value;
+        };
+    }
+
     @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         NodeType type = nodeType(labels);
@@ -69,7 +84,7 @@ final class EntityWriter implements GraphWriter {
         if (types.size() != 1) {
             List<String> names = schema().nodes().stream().map(NodeType::name).toList();
             throw CypherError.UNSUPPORTED.of(
-                    "A new node needs exactly one node type as its label, such as :%s. It has %s."
+                    "A new node needs exactly one node type as its label, such as :%s. It has %s. To add a type, use 'hedgerow schema apply'."
                             .formatted(
                                     names.isEmpty() ? "Type" : names.getFirst(),
                                     labels.isEmpty() ? "none" : String.join(", ", labels)));
@@ -82,7 +97,7 @@ final class EntityWriter implements GraphWriter {
     private static void requireLabel(NodeType type, String label) {
         if (!type.name().equals(label) && !type.interfaces().contains(label)) {
             throw CypherError.UNSUPPORTED.of(
-                    "A node of the type %s cannot have the label %s. The schema decides about labels."
+                    "A node of the type %s cannot have the label %s. The schema decides about labels: see 'hedgerow schema apply'."
                             .formatted(type.name(), label));
         }
     }
@@ -110,11 +125,10 @@ final class EntityWriter implements GraphWriter {
                 schema().edge(name)
                         .orElseThrow(() ->
                                 CypherError.UNKNOWN_NAME.of(
-                                        "The schema has no relationship type %s. %s"
-                                                .formatted(
-                                                        name,
-                                                        SpellingSuggester.fix(
-                                                                name, relationshipTypes()))));
+                                        PropertyChanges.unknown(
+                                                "The schema has no relationship type " + name,
+                                                name,
+                                                relationshipTypes())));
         requireEnd(type, type.from(), source, "begin");
         requireEnd(type, type.to(), target, "end");
         Map<Integer, Object> values = PropertyChanges.created(type, properties);
@@ -197,7 +211,7 @@ final class EntityWriter implements GraphWriter {
         for (String label : labels) {
             if (graph.labels(node).contains(label)) {
                 throw CypherError.UNSUPPORTED.of(
-                        "The label %s of %s cannot be removed. The schema decides about labels."
+                        "The label %s of %s cannot be removed. The schema decides about labels: see 'hedgerow schema apply'."
                                 .formatted(label, entity.key()));
             }
         }

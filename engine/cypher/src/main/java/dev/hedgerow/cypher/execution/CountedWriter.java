@@ -43,6 +43,11 @@ final class CountedWriter implements GraphWriter {
     }
 
     @Override
+    public Object asStored(Object value) {
+        return writer.asStored(value);
+    }
+
+    @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         long node = writer.createNode(labels, properties);
         count(nodes, node, properties);

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.cypher.GraphData;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,11 @@ public final class SlotSet {
         var all = new LinkedHashSet<>(slots);
         all.addAll(more);
         return new SlotSet(all);
+    }
+
+    /** The slots that also have one of these numbers. */
+    SlotSet within(BitSet numbers) {
+        return new SlotSet(slots.stream().filter(each -> numbers.get(each.index())).toList());
     }
 
     /** Copies one row. */

@@ -18,6 +18,11 @@ public interface Step {
         return false;
     }
 
+    /** Whether its rows are new ones, without the slots of the subquery's argument row. */
+    default boolean dropsArguments() {
+        return false;
+    }
+
     /**
      * Creates the operator.
      *

@@ -168,6 +168,10 @@ public final class Accumulators {
         public void add(Object value) {
             addIntegers();
             if (value instanceof DurationValue duration) {
+                if (!(sum instanceof DurationValue) && !sum.equals(0L)) {
+                    throw CypherError.INVALID_ARGUMENT_TYPE.of(
+                            CypherError.Type.TYPE, "sum and avg cannot mix numbers and durations.");
+                }
                 sum = sum instanceof DurationValue before ? before.plus(duration) : duration;
                 return;
             }
@@ -287,7 +291,10 @@ public final class Accumulators {
         }
 
         @Override
-        public Object result() {
+        public @Nullable Object result() {
+            if (count == 0) {
+                return null;
+            }
             return count <= missing ? 0.0 : Math.sqrt(squares / (count - missing));
         }
     }
@@ -326,6 +333,9 @@ public final class Accumulators {
             }
             double place = fraction * last;
             int below = (int) place;
+            if (below == place) {
+                return values.get(below);
+            }
             double first = values.get(below).doubleValue();
             double second = values.get(Math.min(last, below + 1)).doubleValue();
             return first + (second - first) * (place - below);

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.value.ValueFormat;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,20 @@ final class Arguments {
 
     static long integer(String function, @Nullable Object value) {
         return require(Long.class, function, value);
+    }
+
+    /** The constant that a string names. */
+    static <T extends Enum<T>> T keyword(Class<T> type, String function, @Nullable Object value) {
+        try {
+            return Enum.valueOf(type, text(function, value));
+        } catch (IllegalArgumentException _) {
+            throw CypherError.INVALID_ARGUMENT_VALUE.of(
+                    "%s accepts %s, not %s."
+                            .formatted(
+                                    function,
+                                    Arrays.toString(type.getEnumConstants()),
+                                    ValueFormat.described(value)));
+        }
     }
 
     /** The argument, when it has the type. */

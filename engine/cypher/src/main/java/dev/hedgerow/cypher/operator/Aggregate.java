@@ -82,6 +82,11 @@ public record Aggregate(List<Slot> keys, @Nullable CompiledExpression key, List<
     }
 
     @Override
+    public boolean dropsArguments() {
+        return true;
+    }
+
+    @Override
     public String description() {
         String names = calls.stream().map(Call::name).collect(Collectors.joining(", "));
         return "Aggregate " + names + (key == null ? "" : " by " + key.text());

@@ -11,7 +11,6 @@ import dev.hedgerow.cypher.ast.Expression.ListComprehension;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapProjection;
-import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Expression.PatternComprehension;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Quantifier;
@@ -20,9 +19,9 @@ import dev.hedgerow.cypher.ast.Expression.Reduce;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
 import dev.hedgerow.cypher.ast.Pattern;
-import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,8 +76,7 @@ final class AtomBuilder {
         Position position = SourcePositions.of(context);
         return switch (child) {
             case LiteralContext literal -> literal(literal);
-            case ParameterContext parameter ->
-                    new Parameter(parameter.parameterName().getText(), position);
+            case ParameterContext parameter -> ExpressionBuilder.parameter(parameter);
             case VariableContext variable -> ExpressionBuilder.variable(variable);
             case ParenthesizedExpressionContext inner -> expressions.expression(inner.expression());
             case ListLiteralContext list ->
@@ -124,7 +122,7 @@ final class AtomBuilder {
                                             patterns.chain(
                                                     null,
                                                     pattern.pathPatternNonEmpty(),
-                                                    Selector.ALL)),
+                                                    Pattern.Mode.TRAIL)),
                                     null,
                                     position),
                             position);
@@ -135,7 +133,7 @@ final class AtomBuilder {
                                             ? null
                                             : ExpressionBuilder.name(list.variable()),
                                     list.pathPatternNonEmpty(),
-                                    Selector.ALL),
+                                    Pattern.Mode.TRAIL),
                             expressions.optional(list.whereExp),
                             expressions.expression(list.barExp));
             case ExistsExpressionContext exists ->
@@ -144,7 +142,8 @@ final class AtomBuilder {
                             exists.patternList() == null
                                     ? clauses.query(exists.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(exists.patternList()),
+                                            patterns.patterns(
+                                                    exists.patternList(), exists.matchMode()),
                                             clauses.where(exists.whereClause()),
                                             position),
                             position);
@@ -154,7 +153,8 @@ final class AtomBuilder {
                             count.patternList() == null
                                     ? clauses.query(count.queryWithLocalDefinitions())
                                     : match(
-                                            patterns.patterns(count.patternList()),
+                                            patterns.patterns(
+                                                    count.patternList(), count.matchMode()),
                                             clauses.where(count.whereClause()),
                                             position),
                             position);
@@ -163,7 +163,7 @@ final class AtomBuilder {
                             SubqueryKind.COLLECT,
                             clauses.query(collect.queryWithLocalDefinitions()),
                             position);
-            default -> throw SourcePositions.unsupported(context);
+            default -> new SpecialForms(patterns, expressions).expression(context, position);
         };
     }
 
@@ -196,13 +196,25 @@ final class AtomBuilder {
                 ExpressionBuilder.qualified(
                         context.functionName().namespace(),
                         context.functionName().symbolicNameString());
-        return new FunctionCall(
-                name.toLowerCase(Locale.ROOT),
-                context.DISTINCT() != null,
+        List<Expression> arguments =
                 context.functionArgument().stream()
                         .map(each -> expressions.expression(each.expression()))
-                        .toList(),
-                SourcePositions.of(context));
+                        .toList();
+        Position position = SourcePositions.of(context);
+        if (name.equalsIgnoreCase("exists")
+                && context.DISTINCT() == null
+                && arguments.size() == 1
+                && arguments.getFirst() instanceof Subquery pattern
+                && pattern.kind() == SubqueryKind.PATTERN) {
+            // a pattern is a boolean only as the operand of a logical operator
+            return ExpressionBuilder.negated(
+                    true, ExpressionBuilder.negated(true, pattern, position), position);
+        }
+        return new FunctionCall(
+                FunctionLibrary.canonical(name.toLowerCase(Locale.ROOT)),
+                context.DISTINCT() != null,
+                arguments,
+                position);
     }
 
     private Expression trim(TrimFunctionContext context) {

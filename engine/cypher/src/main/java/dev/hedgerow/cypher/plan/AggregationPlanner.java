@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +42,25 @@ final class AggregationPlanner {
         this.scope = scope;
     }
 
-    /** Groups by an expression, unless it has aggregates. */
+    /** Groups by an expression, or by the imports next to its aggregates. */
     void addKey(Expression expression) {
         if (!Aggregates.isIn(expression)) {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
+        } else {
+            // as in Neo4j, an import next to an aggregate is a grouping key
+            var names = new TreeSet<String>();
+            Expression rest =
+                    ExpressionTree.replace(
+                            expression,
+                            each -> {
+                                if (each instanceof Expression.Subquery
+                                        || each instanceof Expression.PatternComprehension) {
+                                    names.addAll(ReferencedVariables.of(each));
+                                }
+                                return Aggregates.isAggregate(each) ? new Literal(null) : null;
+                            });
+            names.addAll(ExpressionTree.outerVariables(rest));
+            names.stream().filter(scope::isImported).forEach(name -> addKey(variable(name)));
         }
     }
 
@@ -82,7 +98,7 @@ final class AggregationPlanner {
 
     /** Adds the steps and returns the scope of the rewritten expressions. */
     Scope plan(List<Step> steps) {
-        Scope grouped = Scope.EMPTY.withUngrouped(scope.visible().keySet());
+        Scope grouped = scope.onlyImports().withUngrouped(scope.visible().keySet());
         var slots = new ArrayList<Slot>();
         var assignments = new ArrayList<SlotAssignment>();
         for (Map.Entry<Expression, Variable> key : keys.entrySet()) {

@@ -18,7 +18,6 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Slot;
-import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.operator.Expand;
 import dev.hedgerow.cypher.operator.Filter;
@@ -30,17 +29,16 @@ import dev.hedgerow.cypher.operator.RelationshipEnds;
 import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.operator.ValueToEntity;
 import dev.hedgerow.cypher.path.PathStep;
+import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.ShortestPaths;
 import dev.hedgerow.cypher.path.VariableExpand;
 import dev.hedgerow.cypher.plan.QueryGraph.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +49,10 @@ import org.jspecify.annotations.Nullable;
  * are pushed down to the first step that binds their variables.
  */
 final class MatchPlanner {
-    /** Hidden name of a single relationship of a path. */
-    private static final String EACH = " each";
 
     private final PlanContext context;
     private final ExpressionCompiler expressions;
+    private final PathPlanner paths;
     private final QueryGraph graph;
     private final PendingPredicates conditions = new PendingPredicates();
     private final Relationships relationships = new Relationships();
@@ -70,17 +67,16 @@ final class MatchPlanner {
     private MatchPlanner(
             PlanContext context,
             ExpressionCompiler expressions,
-            List<Pattern> patterns,
+            PathPlanner paths,
+            QueryGraph graph,
+            Set<String> introduced,
             Scope scope) {
         this.context = context;
         this.expressions = expressions;
+        this.paths = paths;
+        this.graph = graph;
+        this.introduced = introduced;
         this.scope = scope;
-        this.graph = new QueryGraph(patterns);
-        this.introduced =
-                patterns.stream()
-                        .flatMap(Pattern::variables)
-                        .filter(each -> !scope.contains(each))
-                        .collect(Collectors.toSet());
     }
 
     static Plan plan(
@@ -89,13 +85,36 @@ final class MatchPlanner {
             List<Pattern> patterns,
             @Nullable Expression where,
             Scope scope) {
-        var planner = new MatchPlanner(context, expressions, patterns, scope);
-        planner.graph
-                .conditions()
-                .forEach(each -> planner.conditions.add(each, planner.introduced));
-        if (where != null) {
-            planner.conditions.add(where, planner.introduced);
-        }
+        var paths = new PathPlanner(context, expressions, null);
+        Pattern first = patterns.getFirst();
+        return first.isSelected() && !first.isSimple()
+                ? paths.selected(first, where, scope)
+                : plan(context, expressions, paths, patterns, where, scope);
+    }
+
+    static Plan plan(
+            PlanContext context,
+            ExpressionCompiler expressions,
+            PathPlanner paths,
+            List<Pattern> patterns,
+            @Nullable Expression where,
+            Scope scope) {
+        Set<String> introduced =
+                patterns.stream()
+                        .flatMap(Pattern::variables)
+                        .filter(each -> !scope.contains(each))
+                        .collect(Collectors.toSet());
+        var predicates = new ArrayList<>(PathPredicates.conjuncts(where));
+        var graph =
+                new QueryGraph(
+                        patterns.stream()
+                                .map(each ->
+                                        PathPredicates.absorb(
+                                                each, patterns, predicates, introduced))
+                                .toList());
+        var planner = new MatchPlanner(context, expressions, paths, graph, introduced, scope);
+        graph.conditions().forEach(each -> planner.conditions.add(each, introduced));
+        predicates.forEach(each -> planner.conditions.add(each, introduced));
         planner.bindKnown();
         planner.links();
         patterns.forEach(planner::path);
@@ -193,22 +212,6 @@ final class MatchPlanner {
         }
     }
 
-    /** Whether the conditions on the relationships of a path can be checked. */
-    private boolean isReady(RelationshipPattern relationship) {
-        Predicate<Expression> ready =
-                each -> isKnown(PendingPredicates.variables(each, introduced));
-        if (!QueryGraph.conditions(EACH, relationship.properties(), null).stream()
-                .allMatch(ready)) {
-            return false;
-        }
-        if (relationship.where() == null) {
-            return true;
-        }
-        var names = new HashSet<>(PendingPredicates.variables(relationship.where(), introduced));
-        names.remove(relationship.variable());
-        return isKnown(names);
-    }
-
     /**
      * About how many rows a relationship gives for each row; infinite when it cannot be followed
      * yet.
@@ -217,7 +220,7 @@ final class MatchPlanner {
         context.budget().step();
         RelationshipPattern relationship = link.relationship();
         boolean path = link.isSelected() || relationship.length() != null;
-        if (path && !isReady(relationship)) {
+        if (path && !isKnown(link.needs(introduced))) {
             return Double.MAX_VALUE;
         }
         boolean left = isKnown(link.left());
@@ -295,6 +298,9 @@ final class MatchPlanner {
     private void follow(Link link) {
         RelationshipPattern relationship = link.relationship();
         if (relationship.length() == null && isKnown(relationship.variable())) {
+            if (link.isSelected()) {
+                link.predicates().forEach(each -> conditions.add(each, introduced));
+            }
             ends(link);
             return;
         }
@@ -310,7 +316,7 @@ final class MatchPlanner {
         Direction direction =
                 backwards ? relationship.direction().reversed() : relationship.direction();
         LabelExpression labels = into ? null : labels(relationship, direction, to);
-        var used = relationships.used(relationship.types());
+        var used = relationships.used(link);
         if (relationship.length() == null) {
             Slot target = into ? scope.slot(to) : introduce(to, Slot.Kind.NODE);
             Slot slot = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
@@ -327,11 +333,33 @@ final class MatchPlanner {
             relationships.add(slot, relationship.types());
             return;
         }
-        PathStep path = pathStep(relationship, relationship.length());
+        if (relationship.group() != null) {
+            repeat(link, relationship.group(), backwards);
+            return;
+        }
+        PathStep path = paths.step(link, scope);
         Slot target = into ? scope.slot(to) : introduce(to, Slot.Kind.NODE);
         Slot slot = list(relationship);
         steps.add(new VariableExpand(source, slot, target, path, into, backwards, labels, used));
         relationships.add(slot, relationship.types());
+    }
+
+    private void repeat(Link link, Pattern group, boolean backwards) {
+        String to = backwards ? link.left() : link.right();
+        boolean into = isKnown(to);
+        Slot source = scope.slot(backwards ? link.right() : link.left());
+        Repeat.Group once = paths.group(link, group, backwards, scope);
+        Slot target = into ? scope.slot(to) : context.slot(Slot.Kind.NODE);
+        if (!into) {
+            end(to, target);
+        }
+        Slot list = introduce(link.relationship().variable(), Slot.Kind.VALUE);
+        steps.add(new Repeat(source, list, target, into, once, relationships.used(link)));
+        relationships.add(list, null);
+        for (String name :
+                group.variables().filter(each -> !each.startsWith(" ")).distinct().toList()) {
+            assign(name, PathPlanner.groupVariable(name, group, scope.slot(link.left()), list));
+        }
     }
 
     /** The condition on a node, unless the types of the relationships imply it. */
@@ -356,32 +384,8 @@ final class MatchPlanner {
         Slot slot = context.slot(Slot.Kind.VALUE);
         String hidden = " list" + slot.index();
         scope = scope.with(hidden, slot);
-        conditions.add(
-                new Comparison(
-                        List.of(
-                                new Variable(name, Position.START),
-                                new Variable(hidden, Position.START)),
-                        List.of(ComparisonOperator.EQUAL),
-                        Position.START),
-                introduced);
+        requireEqual(name, hidden);
         return slot;
-    }
-
-    /**
-     * In {@code [r* {since: x} WHERE y]}, {@code r} is one relationship in {@code y}, but in {@code
-     * x} it is the list that an earlier clause found.
-     */
-    private PathStep pathStep(RelationshipPattern relationship, Length length) {
-        Slot each = context.slot(Slot.Kind.RELATIONSHIP);
-        var compiled = new ArrayList<CompiledExpression>();
-        Scope properties = scope.with(EACH, each);
-        QueryGraph.conditions(EACH, relationship.properties(), null)
-                .forEach(condition -> compiled.add(expressions.compile(condition, properties)));
-        if (relationship.where() != null) {
-            Scope inner = scope.with(relationship.variable(), each);
-            compiled.add(expressions.compile(relationship.where(), inner));
-        }
-        return new PathStep(relationship.types(), relationship.direction(), length, each, compiled);
     }
 
     /**
@@ -391,7 +395,7 @@ final class MatchPlanner {
     private void selected(Link link) {
         RelationshipPattern relationship = link.relationship();
         Length length = relationship.length();
-        PathStep path = pathStep(relationship, length == null ? new Length(1, 1) : length);
+        PathStep path = paths.step(link, scope);
         Slot list = length == null ? context.slot(Slot.Kind.VALUE) : list(relationship);
         steps.add(
                 new ShortestPaths(
@@ -399,30 +403,14 @@ final class MatchPlanner {
                         list,
                         scope.slot(link.right()),
                         path,
-                        link.pattern().selector()));
+                        link.pattern().selector(),
+                        paths.predicate(link, list, scope)));
         if (length == null) {
             Slot single = introduce(relationship.variable(), Slot.Kind.RELATIONSHIP);
-            steps.add(new ValueToEntity(firstOf(list), single));
+            Slot first = context.slot(Slot.Kind.VALUE);
+            steps.add(new Project(List.of(new SlotAssignment(first, PathPlanner.firstOf(list)))));
+            steps.add(new ValueToEntity(first, single));
         }
-    }
-
-    /** A slot with the only element of a list. */
-    private Slot firstOf(Slot list) {
-        Slot first = context.slot(Slot.Kind.VALUE);
-        steps.add(
-                new Project(
-                        List.of(
-                                new SlotAssignment(
-                                        first,
-                                        new CompiledExpression(
-                                                (_, batch, row) ->
-                                                        batch.values(list.index())[row]
-                                                                        instanceof List<?> path
-                                                                ? path.getFirst()
-                                                                : null,
-                                                SlotBits.of(list),
-                                                "relationship")))));
-        return first;
     }
 
     /** The nodes of a relationship that an earlier clause found. */
@@ -438,7 +426,7 @@ final class MatchPlanner {
                         right,
                         relationship.types(),
                         relationship.direction(),
-                        relationships.used(relationship.types())));
+                        relationships.used(link)));
         relationships.add(slot, relationship.types());
         end(link.left(), left);
         end(link.right(), right);
@@ -459,32 +447,31 @@ final class MatchPlanner {
             return;
         }
         scope = scope.with(other, found);
+        requireEqual(node, other);
+    }
+
+    private void requireEqual(String left, String right) {
         conditions.add(
                 new Comparison(
                         List.of(
-                                new Variable(node, Position.START),
-                                new Variable(other, Position.START)),
+                                new Variable(left, Position.START),
+                                new Variable(right, Position.START)),
                         List.of(ComparisonOperator.EQUAL),
                         Position.START),
                 introduced);
     }
 
     private void path(Pattern pattern) {
-        if (pattern.path() == null) {
-            return;
+        if (pattern.mode() == Pattern.Mode.ACYCLIC) {
+            steps.add(new Filter(PathPlanner.isAcyclic(PathPlanner.path(pattern, scope))));
         }
-        Slot first = scope.slot(pattern.nodes().getFirst().variable());
-        var elements = new LinkedHashMap<String, Slot>();
-        pattern.relationships()
-                .forEach(each -> elements.put(each.variable(), scope.slot(each.variable())));
-        var slots = new ArrayList<>(elements.values());
-        var reads = SlotBits.union(SlotBits.of(first), SlotBits.of(slots));
-        var evaluator = new PathEvaluator(first, slots);
-        Slot path = introduce(pattern.path(), Slot.Kind.VALUE);
+        if (pattern.path() != null) {
+            assign(pattern.path(), PathPlanner.path(pattern, scope));
+        }
+    }
+
+    private void assign(String name, CompiledExpression value) {
         steps.add(
-                new Project(
-                        List.of(
-                                new SlotAssignment(
-                                        path, new CompiledExpression(evaluator, reads, "path")))));
+                new Project(List.of(new SlotAssignment(introduce(name, Slot.Kind.VALUE), value))));
     }
 }

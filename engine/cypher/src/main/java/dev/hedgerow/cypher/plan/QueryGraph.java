@@ -13,9 +13,11 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +33,51 @@ final class QueryGraph {
     /** A relationship between two nodes of the pattern. */
     record Link(RelationshipPattern relationship, String left, String right, Pattern pattern) {
         boolean isSelected() {
-            return pattern.selector().kind() != Pattern.Selector.Kind.ALL;
+            return pattern.isSelected();
+        }
+
+        /**
+         * The other variables that the conditions of a path read, so that it must wait for them.
+         */
+        Set<String> needs(Set<String> introduced) {
+            var names = new HashSet<String>();
+            if (relationship.where() != null) {
+                names.addAll(PendingPredicates.variables(relationship.where(), introduced));
+            }
+            if (isSelected() && pattern.where() != null) {
+                names.addAll(PendingPredicates.variables(pattern.where(), introduced));
+                names.remove(pattern.path());
+            }
+            Pattern group = relationship.group();
+            if (group != null) {
+                names.addAll(ReferencedVariables.of(group));
+            }
+            relationship.variables().forEach(names::remove);
+            if (relationship.properties() != null) {
+                names.addAll(PendingPredicates.variables(relationship.properties(), introduced));
+            }
+            return names;
+        }
+
+        /** The conditions of a selected pattern with a single relationship, as filters. */
+        List<Expression> predicates() {
+            var all =
+                    new ArrayList<>(
+                            QueryGraph.conditions(
+                                    relationship.variable(),
+                                    relationship.properties(),
+                                    relationship.where()));
+            all.addAll(PathPredicates.conjuncts(pattern.where()));
+            return all;
         }
     }
 
     QueryGraph(List<Pattern> patterns) {
         for (Pattern pattern : patterns) {
             pattern.nodes().forEach(this::add);
+            if (pattern.where() != null && !pattern.isSelected()) {
+                conditions.add(pattern.where());
+            }
             for (int i = 0; i < pattern.relationships().size(); i++) {
                 RelationshipPattern relationship = pattern.relationships().get(i);
                 String left = pattern.nodes().get(i).variable();
@@ -45,7 +85,7 @@ final class QueryGraph {
                 links.add(new Link(relationship, left, right, pattern));
                 degrees.merge(left, 1, Integer::sum);
                 degrees.merge(right, 1, Integer::sum);
-                if (relationship.length() == null) {
+                if (relationship.length() == null && !pattern.isSelected()) {
                     conditions.addAll(
                             conditions(
                                     relationship.variable(),

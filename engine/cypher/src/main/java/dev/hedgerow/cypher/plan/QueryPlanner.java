@@ -29,7 +29,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Plans queries clause by clause. */
 public final class QueryPlanner {
@@ -56,9 +58,9 @@ public final class QueryPlanner {
         return new Planned(plan, planner.context.layout());
     }
 
-    /** Plans a query or subquery that can use some variables. */
+    /** Plans a query, or a subquery that imports some variables. */
     QueryPlan plan(Query query, Scope outer) {
-        return plan(query, _ -> outer, false);
+        return plan(query, _ -> outer.imported(), false);
     }
 
     /**
@@ -98,15 +100,17 @@ public final class QueryPlanner {
     /** Copies the columns of one part to the slots that all parts share. */
     private static Step copy(List<Column> from, List<Column> to) {
         var assignments = new ArrayList<SlotAssignment>();
-        for (int i = 0; i < to.size(); i++) {
-            Slot slot = from.get(i).slot();
+        Map<String, Slot> slots =
+                from.stream().collect(Collectors.toMap(Column::name, Column::slot));
+        for (Column column : to) {
+            Slot slot = Objects.requireNonNull(slots.get(column.name()));
             assignments.add(
                     new SlotAssignment(
-                            to.get(i).slot(),
+                            column.slot(),
                             new CompiledExpression(
                                     VariableEvaluators.variable(slot),
                                     SlotBits.of(slot),
-                                    from.get(i).name())));
+                                    column.name())));
         }
         return new Project(assignments);
     }
@@ -153,8 +157,10 @@ public final class QueryPlanner {
                 return scope.with(variable.name(), slot);
             }
             case Clause.With(var projection, Expression where) -> {
-                return new ProjectionPlanner(context, expressions, steps)
-                        .plan(projection, where, scope);
+                return scope.onlyImports()
+                        .withAll(
+                                new ProjectionPlanner(context, expressions, steps)
+                                        .plan(projection, where, scope));
             }
             case Clause.Create(var patterns) -> {
                 return updates.create(patterns, scope);
@@ -225,18 +231,15 @@ public final class QueryPlanner {
                 plan(
                         call.query(),
                         part ->
-                                call.importsAll()
-                                                || (call.scope() == null
-                                                        && SubqueryImports.isFirst(part))
-                                        ? scope
-                                        : imported,
+                                call.scope() == null && SubqueryImports.isFirst(part)
+                                        ? scope.local()
+                                        : (call.importsAll() ? scope : imported).imported(),
                         call.optional());
         if (plan.isUpdate()) {
             steps.add(new ReadAll());
         }
         List<Slot> results = plan.columns().stream().map(Column::slot).toList();
-        boolean returns =
-                call.query().parts().getFirst().clauses().getLast() instanceof Clause.Return;
+        boolean returns = call.query().parts().getFirst().returnsRows();
         steps.add(new Apply(plan, call.optional(), returns, results));
         if (plan.isUpdate()) {
             // a later LIMIT must not end the changes

@@ -12,6 +12,7 @@ import dev.hedgerow.cypher.ast.Query;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ final class ReferencedVariables {
     static Set<String> of(Expression expression) {
         var mentioned = new ReferencedVariables();
         mentioned.expression(expression);
+        return mentioned.names;
+    }
+
+    static Set<String> of(Pattern pattern) {
+        var mentioned = new ReferencedVariables();
+        mentioned.pattern(pattern);
         return mentioned.names;
     }
 
@@ -99,6 +106,10 @@ final class ReferencedVariables {
 
     private void pattern(Pattern pattern) {
         pattern.variables().forEach(names::add);
+        expression(pattern.where());
+        pattern.relationships().stream()
+                .flatMap(each -> Stream.ofNullable(each.group()))
+                .forEach(this::pattern);
         pattern.nodes()
                 .forEach(each -> {
                     expression(each.properties());

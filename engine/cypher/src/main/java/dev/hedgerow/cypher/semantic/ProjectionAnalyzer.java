@@ -16,6 +16,7 @@ import dev.hedgerow.cypher.ast.Projection.Item;
 import dev.hedgerow.cypher.ast.Projection.SortItem;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +28,23 @@ final class ProjectionAnalyzer {
         this.expressions = expressions;
     }
 
-    /** Checks the projection; afterwards the variables are its columns. */
-    void check(Projection projection, @Nullable Expression where, Variables variables) {
+    /**
+     * Checks the projection and returns its columns; afterwards only they and the imports exist.
+     */
+    List<String> check(Projection projection, @Nullable Expression where, Variables variables) {
         boolean grouped = projection.items().stream().anyMatch(each -> isGrouped(each));
-        List<Expression> keys =
-                projection.items().stream()
-                        .map(Item::expression)
-                        .filter(each -> !Aggregates.isIn(each))
-                        .toList();
+        var keys = new ArrayList<Expression>();
+        projection.items().stream()
+                .map(Item::expression)
+                .filter(each -> !Aggregates.isIn(each))
+                .forEach(keys::add);
+        variables.imports().forEach(name -> keys.add(new Variable(name, projection.position())));
+        var names =
+                new LinkedHashSet<>(
+                        projection.all()
+                                ? variables.names().stream().sorted().toList()
+                                : List.<String>of());
+        projection.items().forEach(each -> names.add(each.name()));
         Variables columns = columns(projection, variables, keys);
         Variables visible = columns.copy();
         if (!grouped && !projection.distinct()) {
@@ -49,6 +59,7 @@ final class ProjectionAnalyzer {
             expressions.checkCondition(projection.renamed(where), visible);
         }
         variables.replaceBy(columns);
+        return List.copyOf(names);
     }
 
     private static boolean isGrouped(Item item) {
@@ -56,7 +67,7 @@ final class ProjectionAnalyzer {
     }
 
     private Variables columns(Projection projection, Variables variables, List<Expression> keys) {
-        var columns = new Variables();
+        Variables columns = variables.onlyImports();
         var names = new HashSet<String>();
         if (projection.all()) {
             for (String name : variables.names().stream().sorted().toList()) {
@@ -66,6 +77,13 @@ final class ProjectionAnalyzer {
         }
         for (Item item : projection.items()) {
             expressions.check(item.expression(), variables);
+            if (variables.isImported(item.name())
+                    && !item.expression().equals(new Variable(item.name(), item.position()))) {
+                throw CypherError.VARIABLE_ALREADY_BOUND.at(
+                        item.position(),
+                        "'%s' is a variable of the outer query. Choose another name."
+                                .formatted(item.name()));
+            }
             if (isGrouped(item)) {
                 checkGrouped(item.expression(), keys);
             }

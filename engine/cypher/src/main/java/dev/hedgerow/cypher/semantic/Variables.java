@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The variables that an expression can use, with their types. Names that begin with a space are
@@ -15,16 +16,45 @@ import java.util.Map;
 final class Variables {
     private final Map<String, StaticType> types;
 
+    /** Variables of the outer query. They stay in scope until the end of the subquery. */
+    private final Set<String> imports;
+
     Variables() {
-        this(new LinkedHashMap<>());
+        this(new LinkedHashMap<>(), Set.of());
     }
 
-    private Variables(Map<String, StaticType> types) {
+    private Variables(Map<String, StaticType> types, Set<String> imports) {
         this.types = types;
+        this.imports = imports;
     }
 
     Variables copy() {
-        return new Variables(new LinkedHashMap<>(types));
+        return new Variables(new LinkedHashMap<>(types), imports);
+    }
+
+    /** The variables of a subquery that imports all of these. */
+    Variables imported() {
+        return new Variables(new LinkedHashMap<>(types), Set.copyOf(types.keySet()));
+    }
+
+    /** The variables for an importing {@code WITH}, after which a projection can drop them. */
+    Variables local() {
+        return new Variables(new LinkedHashMap<>(types), Set.of());
+    }
+
+    /** What is left after a projection without columns. */
+    Variables onlyImports() {
+        Variables copy = copy();
+        copy.types.keySet().retainAll(imports);
+        return copy;
+    }
+
+    Set<String> imports() {
+        return imports;
+    }
+
+    boolean isImported(String name) {
+        return imports.contains(name);
     }
 
     /** A copy with one more variable, which hides an outer one of the same name. */
@@ -68,9 +98,11 @@ final class Variables {
         return type;
     }
 
-    /** The visible names in their order. */
+    /** The names that {@code *} stands for, in their order. */
     List<String> names() {
-        return types.keySet().stream().filter(name -> !name.startsWith(" ")).toList();
+        return types.keySet().stream()
+                .filter(name -> !name.startsWith(" ") && !isImported(name))
+                .toList();
     }
 
     void replaceBy(Variables others) {

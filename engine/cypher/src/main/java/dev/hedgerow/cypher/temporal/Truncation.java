@@ -41,6 +41,9 @@ public final class Truncation {
         if (belowDay && (time == null || !type.hasTime())) {
             throw TemporalType.invalid("A date has no %s.".formatted(name));
         }
+        if (!belowDay && !type.hasDate() && !name.equals("day")) {
+            throw TemporalType.invalid("A time has no %s.".formatted(name));
+        }
         Temporal truncated =
                 type.of(
                         belowDay ? day : date(name, day),

@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.update;
 
-import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -11,7 +10,6 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.execution.SubqueryRun;
-import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.BitSet;
 import java.util.List;
 
@@ -59,11 +57,7 @@ public record Foreach(CompiledExpression list, Slot element, QueryPlan clauses) 
         if (value == null) {
             return;
         }
-        if (!(value instanceof List<?> elements)) {
-            throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                    "FOREACH needs a list, not %s.".formatted(ValueFormat.described(value)));
-        }
-        for (Object each : elements) {
+        for (Object each : value instanceof List<?> elements ? elements : List.of(value)) {
             batch.values(element.index())[row] = each;
             run.open(batch, row);
             while (run.next() != null) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
@@ -189,12 +188,10 @@ final class RuleCompiler {
                     argument.at(), "a pattern has at most %,d characters".formatted(PATTERN_MAX));
         } else {
             try {
-                Pattern pattern = Pattern.compile(text);
+                var pattern = RegularExpression.of(text, _ -> {});
                 add(mark, new Constraint.Check(UNNUMBERED, property.number(), pattern));
-            } catch (PatternSyntaxException e) {
-                problems.report(argument.at(), "the pattern is invalid: " + e.getDescription(), "");
-            } catch (StackOverflowError e) {
-                problems.report(argument.at(), "the pattern is nested too deeply", "");
+            } catch (IllegalArgumentException e) {
+                problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), "");
             }
         }
     }
