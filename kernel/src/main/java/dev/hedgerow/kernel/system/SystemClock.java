@@ -30,26 +30,26 @@ public final class SystemClock implements Clock {
 
     @Override
     public void sleep(Duration duration) {
-        Future<?> backup = BackupTimer.start(duration);
+        Future<?> fallback = FallbackTimer.start(duration);
         try {
             TimeUnit.NANOSECONDS.sleep(duration.toNanos());
         } catch (InterruptedException e) {
             throw interrupted(e);
         } finally {
-            backup.cancel(false);
+            fallback.cancel(false);
         }
     }
 
     @Override
     @SuppressWarnings("WaitNotInLoop") // callers wait in a loop, as the contract requires
     public boolean await(Lock lock, Condition condition, Duration max) {
-        Future<?> backup = BackupTimer.start(max);
+        Future<?> fallback = FallbackTimer.start(max);
         try {
             return condition.awaitNanos(max.toNanos()) > 0;
         } catch (InterruptedException e) {
             throw interrupted(e);
         } finally {
-            backup.cancel(false);
+            fallback.cancel(false);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
  * the scheduler's timer heap (JDK-8370887), so that a backoff of microseconds can last until an
  * unrelated timeout of seconds. Every wait of the JDK checks its deadline after an unpark.
  */
-final class BackupTimer {
+final class FallbackTimer {
     private static final boolean IS_NEEDED =
             Runtime.version().compareToIgnoreOptional(Runtime.Version.parse("25.0.3")) < 0;
     private static final Future<?> NONE = CompletableFuture.completedFuture(true);
@@ -23,13 +23,13 @@ final class BackupTimer {
     /** Starts its thread with the first task. */
     private static final ScheduledThreadPoolExecutor TIMER =
             new ScheduledThreadPoolExecutor(
-                    1, Thread.ofPlatform().name("backup-timer").daemon().factory());
+                    1, Thread.ofPlatform().name("fallback-timer").daemon().factory());
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);
     }
 
-    private BackupTimer() {}
+    private FallbackTimer() {}
 
     /** Unparks the current thread from the end of its wait on, until the result is cancelled. */
     static Future<?> start(Duration wait) {
