@@ -119,6 +119,11 @@ export interface ChangeRelease {
     commit?: string;
 }
 
+/** A request to change how long old versions stay readable. */
+export interface ChangeRetention {
+    days: number;
+}
+
 /** A request to change a schema. */
 export interface ChangeSchema {
     /** The text of a .pg file */
@@ -153,6 +158,8 @@ export interface CloseReview {
 export interface Cluster {
     id: string;
     members: Member[];
+    /** How long old versions stay readable */
+    retentionDays: number;
 }
 
 /** A column's name and its Cypher type; `ANY` when its values have several. */
@@ -1136,6 +1143,8 @@ export interface Replica {
     behind?: number;
     /** The approximate size of the member's storage for all groups */
     bytes?: number;
+    /** How far the member's wall clock is ahead of the cluster's time */
+    clockOffsetMillis?: number;
 }
 
 /** The resolution of one conflict. */

@@ -142,7 +142,9 @@ public final class Tables implements RequestHandler {
         vectorSearches = new VectorSearches(readExecutor, expressions, environment.clock());
         batchReads = new BatchReads(readExecutor, expressions);
         batchWrites = new BatchWrites(readExecutor, writeExecutor, environment);
-        transactions = new Transactions(readExecutor, writeExecutor, expressions, environment);
+        transactions =
+                new Transactions(
+                        readExecutor, writeExecutor, expressions, environment, store::expiryTime);
         tableLifecycleJob =
                 new TableLifecycleJob(
                         store,
@@ -153,8 +155,7 @@ public final class Tables implements RequestHandler {
                                 new TableActivationTask(store, rows),
                                 new IndexBackfillTask(store, rows),
                                 new TableCleanupTask(store, rows)));
-        tableMaintenanceJob =
-                new TableMaintenanceJob(store, rows, tableLifecycleJob, environment.clock());
+        tableMaintenanceJob = new TableMaintenanceJob(store, rows, tableLifecycleJob);
         tableStatisticsJob = new TableStatisticsJob(store, rows, environment.clock());
         tables =
                 new TableOperations(
@@ -170,7 +171,7 @@ public final class Tables implements RequestHandler {
                 new RestoreOperations(
                         store, readExecutor, writeExecutor, rows, tableLifecycleJob, environment);
         tags = new TagOperations(readExecutor, writeExecutor);
-        streams = new Streams(readExecutor, environment.clock());
+        streams = new Streams(readExecutor, environment.clock(), store::expiryTime);
     }
 
     TableLifecycleJob tending() {

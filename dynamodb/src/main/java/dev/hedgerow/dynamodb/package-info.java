@@ -17,9 +17,10 @@
  *  ("table", name)                    (1, name, number, state, created in ms, keys, (index…), settings)
  *                                      keys: ((name, type)… of the partition, (name, type)… of the order)
  *                                      index: (name, number, global, keys, projection, (attribute…),
- *                                       state, read units, write units, vector?)
+ *                                       state, throughput, vector?)
+ *                                      throughput: (read units, write units, on-demand maximum of reads, of writes)
  *                                      vector: (attribute, dimensions, distance, ((name, type, partition key)…))
- *                                      settings: (read units, write units, on demand since ms,
+ *                                      settings: (throughput, requested encryption key?, on demand since ms,
  *                                       deletion protection, infrequent access, expiry, stream,
  *                                       recoverable since ms)
  *                                      expiry: () or (attribute, number, state, changed in ms)

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clauses of PartiQL: conditions, key ranges with their pages, and updates. {@code ^} replaces a
@@ -221,9 +222,7 @@ final class StatementClausesTest {
             quoteCharacter = '~',
             value = {
                 "'ResourcePolicy':'{}'|ResourcePolicy",
-                "'SSESpecification':{'Enabled':true}|SSESpecification",
-                "'SSESpecification':{'SSEType':'KMS'}|SSESpecification",
-                "'OnDemandThroughput':{'MaxReadRequestUnits':1}|OnDemandThroughput"
+                "'WarmThroughput':{'ReadUnitsPerSecond':1}|WarmThroughput"
             })
     void unsupportedSettingIsRefusedAndNotDropped(String member, String name) {
         String table =
@@ -235,5 +234,19 @@ final class StatementClausesTest {
         testTables.ok("CreateTable", table.formatted("'SSESpecification':{'Enabled':false}"));
         assertThat(testTables.error("UpdateTable", "{'TableName':'items'," + member + "}"))
                 .contains(name + " is not supported");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "v BETWEEN <<1>> AND <<2>>",
+                "v NOT BETWEEN 'a' AND <<'b'>>",
+                "<<1>> BETWEEN v AND 2",
+                "v BETWEEN [1] AND [2]"
+            })
+    void betweenRejectsOperandsWithoutAnOrder(String condition) {
+        String statement = "SELECT * FROM items WHERE " + condition.replace("'", "\\u0027");
+        assertThat(testTables.error("ExecuteStatement", "{'Statement':'" + statement + "'}"))
+                .contains("Incorrect operand type", "BETWEEN");
     }
 }

@@ -323,4 +323,74 @@ final class UpdateTableTest {
                 .isEqualTo(
                         "LimitExceededException Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table");
     }
+
+    private static final String DECLARED =
+            "{'TableName':'declared','AttributeDefinitions':[{'AttributeName':'pk','AttributeType':'S'}],"
+                    + "'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'}],%s}";
+
+    private String afterUpdate(String members) {
+        testTables.await("DescribeTable", "{'TableName':'declared'}", "'TableStatus':'ACTIVE'");
+        testTables.ok("UpdateTable", "{'TableName':'declared'," + members + "}");
+        return testTables.ok("DescribeTable", "{'TableName':'declared'}");
+    }
+
+    @Test
+    void encryptionIsAcceptedAndDescribedAsDisabled() {
+        String created =
+                testTables.ok(
+                        "CreateTable",
+                        DECLARED.formatted(
+                                "'BillingMode':'PAY_PER_REQUEST','SSESpecification':{'Enabled':true}"));
+        assertThat(created).contains("'SSEDescription':{'Status':'DISABLED','SSEType':'KMS'}");
+        assertThat(
+                        afterUpdate(
+                                "'SSESpecification':{'Enabled':true,'SSEType':'KMS','KMSMasterKeyId':'arn:key'}"))
+                .contains("'Status':'DISABLED'", "'KMSMasterKeyArn':'arn:key'");
+        assertThat(afterUpdate("'SSESpecification':{'Enabled':false}"))
+                .doesNotContain("SSEDescription");
+        assertThat(
+                        testTables.error(
+                                "UpdateTable",
+                                "{'TableName':'declared','SSESpecification':{'Enabled':true,'SSEType':'AES256'}}"))
+                .contains("SSEType must be KMS");
+    }
+
+    @Test
+    void onDemandMaximaAreKeptUntilTheTableIsProvisioned() {
+        String units = "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
+        String maximum = "'OnDemandThroughput':{'MaxReadRequestUnits':50}";
+        assertThat(testTables.error("CreateTable", DECLARED.formatted(units + "," + maximum)))
+                .contains("PAY_PER_REQUEST");
+        String index =
+                "'GlobalSecondaryIndexes':[{'IndexName':'again','Projection':{'ProjectionType':'ALL'},"
+                        + "'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'}],'OnDemandThroughput':{'MaxWriteRequestUnits':7}}]";
+        assertThat(
+                        testTables.ok(
+                                "CreateTable",
+                                DECLARED.formatted(
+                                        "'BillingMode':'PAY_PER_REQUEST',"
+                                                + maximum
+                                                + ","
+                                                + index)))
+                .contains(maximum, "{'MaxWriteRequestUnits':7}");
+        assertThat(
+                        afterUpdate(
+                                "'BillingMode':'PAY_PER_REQUEST','OnDemandThroughput':{'MaxWriteRequestUnits':40}"))
+                .contains(
+                        "{'MaxReadRequestUnits':50,'MaxWriteRequestUnits':40}",
+                        "{'MaxWriteRequestUnits':7}");
+        String update = "'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'again',%s}}]";
+        assertThat(
+                        afterUpdate(
+                                update.formatted(
+                                        "'OnDemandThroughput':{'MaxWriteRequestUnits':-1}")))
+                .contains("{'MaxWriteRequestUnits':-1}");
+        assertThat(
+                        afterUpdate(
+                                "'BillingMode':'PROVISIONED',"
+                                        + units
+                                        + ","
+                                        + update.formatted(units)))
+                .doesNotContain("OnDemandThroughput");
+    }
 }

@@ -62,4 +62,10 @@ public final class ClusterMembers {
     public Cluster remove(String node) {
         return transport.delete("/v1/cluster/members/" + Paths.segment(node), null, Cluster.class);
     }
+
+    /** Sets how long old versions stay readable on all members, 1 to 3,650 days. */
+    public Cluster setRetention(int days) {
+        return transport.post(
+                "/v1/cluster/retention", new Cluster.ChangeRetention(days), null, Cluster.class);
+    }
 }

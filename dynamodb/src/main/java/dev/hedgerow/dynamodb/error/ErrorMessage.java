@@ -291,6 +291,13 @@ public enum ErrorMessage implements Message {
                     + "Some index key attributes are not defined in AttributeDefinitions. Keys: [%s], AttributeDefinitions: [%s]"),
     // the next two were not seen on AWS, which accepts these requests or has another message
     TABLE_DEFINED_TWICE(Invalid.WERE + "Attribute %s is defined twice in AttributeDefinitions"),
+    ENCRYPTION(Invalid.WERE + "Invalid SSESpecification: %s"),
+    ON_DEMAND_PROVISIONED(
+            Invalid.WERE
+                    + "OnDemandThroughput can only be specified when BillingMode is PAY_PER_REQUEST"),
+    ON_DEMAND_RANGE(
+            Invalid.WERE
+                    + "%s of OnDemandThroughput must be at least 1, or -1 to remove the maximum"),
     TABLE_SETTING(Invalid.WERE + "%s is not supported by this server; leave it out"),
     TABLE_KEY_SAME(
             "Both the Hash Key and the Range Key element in the KeySchema have the same name"),

@@ -27,14 +27,16 @@ public final class TransactionTokens {
     /**
      * Whether the request with this token was executed before. If not, this commit records it.
      *
+     * @param expiryMillis the store's expiry time, by which earlier tokens end
      * @throws dev.hedgerow.dynamodb.error.ApiException if the token was used for another request
      */
-    public static boolean isDone(Transaction tx, String token, byte[] digest, long nowMillis) {
+    public static boolean isDone(
+            Transaction tx, String token, byte[] digest, long nowMillis, long expiryMillis) {
         Key key = TableCatalog.TABLES.key(TOKEN, token);
         var earlier = tx.get(key);
         if (earlier.isPresent()) {
             Tuple row = earlier.get().tuple();
-            if (row.number(1) > nowMillis) {
+            if (row.number(1) > expiryMillis) {
                 if (!Arrays.equals(row.bytes(0), digest)) {
                     throw ErrorMessage.TOKEN_MISMATCH.refusal();
                 }
@@ -42,7 +44,7 @@ public final class TransactionTokens {
             }
             tx.delete(expiry(row.number(1), token));
         }
-        deleteExpired(tx, nowMillis);
+        deleteExpired(tx, expiryMillis);
         long expires = nowMillis + KEPT.toMillis();
         tx.put(key, Tuple.of(digest, expires));
         tx.put(expiry(expires, token), Tuple.of());

@@ -8,7 +8,6 @@ import dev.hedgerow.dynamodb.schema.StreamCatalog;
 import dev.hedgerow.dynamodb.schema.TableCatalog;
 import dev.hedgerow.dynamodb.schema.TableSchema;
 import dev.hedgerow.dynamodb.schema.TimeToLive;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -57,15 +56,13 @@ public final class TableMaintenanceJob extends RecurringJob {
     private final Store store;
     private final TableCatalog rows;
     private final TableLifecycleJob tableLifecycleJob;
-    private final Clock clock;
 
     public TableMaintenanceJob(
-            Store store, TableCatalog rows, TableLifecycleJob tableLifecycleJob, Clock clock) {
+            Store store, TableCatalog rows, TableLifecycleJob tableLifecycleJob) {
         super(KIND, EVERY);
         this.store = store;
         this.rows = rows;
         this.tableLifecycleJob = tableLifecycleJob;
-        this.clock = clock;
     }
 
     @Override
@@ -113,7 +110,7 @@ public final class TableMaintenanceJob extends RecurringJob {
     private boolean expire(TableSchema table, Steps steps) {
         for (int i = 0; i < TURN; i++) {
             steps.progress().check();
-            long now = clock.instant().getEpochSecond();
+            long now = store.expiryTime().getEpochSecond();
             int found = store.transact(tx -> expire(tx, table, now));
             if (found < ITEMS_AT_ONCE) {
                 return false;
@@ -157,7 +154,7 @@ public final class TableMaintenanceJob extends RecurringJob {
 
     /** Deletes old stream records. Returns whether there are more. */
     private boolean trim(StreamCatalog.Row stream, Steps steps) {
-        CommitTimestamp oldest = CommitTimestamp.at(clock.instant().minus(CHANGES_STAY));
+        CommitTimestamp oldest = CommitTimestamp.at(store.expiryTime().minus(CHANGES_STAY));
         long id = stream.stream().id();
         KeyRange old =
                 StreamRecords.all(id)

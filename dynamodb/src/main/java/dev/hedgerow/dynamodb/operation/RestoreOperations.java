@@ -8,7 +8,9 @@ import dev.hedgerow.dynamodb.error.ErrorMessage;
 import dev.hedgerow.dynamodb.error.VectorMessage;
 import dev.hedgerow.dynamodb.item.SchemaValidation;
 import dev.hedgerow.dynamodb.job.TableLifecycleJob;
+import dev.hedgerow.dynamodb.request.EncryptionRequest;
 import dev.hedgerow.dynamodb.request.IndexRequest;
+import dev.hedgerow.dynamodb.request.OnDemandRequest;
 import dev.hedgerow.dynamodb.request.ParameterValidation;
 import dev.hedgerow.dynamodb.request.TableRequest;
 import dev.hedgerow.dynamodb.request.ThroughputRequest;
@@ -76,6 +78,8 @@ public final class RestoreOperations {
         private boolean latest;
         private @Nullable String billingMode;
         private @Nullable ThroughputRequest throughput;
+        private @Nullable OnDemandRequest maximum;
+        private @Nullable EncryptionRequest encryption;
         private @Nullable List<IndexRequest> globalIndexes;
         private @Nullable List<IndexRequest> localIndexes;
 
@@ -94,6 +98,8 @@ public final class RestoreOperations {
                 case "UseLatestRestorableTime" -> latest = input.bool();
                 case "BillingModeOverride" -> billingMode = input.string();
                 case "ProvisionedThroughputOverride" -> throughput = ThroughputRequest.read(input);
+                case "OnDemandThroughputOverride" -> maximum = OnDemandRequest.read(input);
+                case "SSESpecificationOverride" -> encryption = EncryptionRequest.read(input);
                 case "GlobalSecondaryIndexOverride" ->
                         globalIndexes = input.list(() -> IndexRequest.read(input));
                 case "LocalSecondaryIndexOverride" ->
@@ -148,20 +154,23 @@ public final class RestoreOperations {
                             : billingMode.equals(TableRequest.ON_DEMAND);
             Throughput units =
                     throughput == null ? table.settings().throughput() : throughput.units();
-            if (!onDemand && units.equals(Throughput.ON_DEMAND)) {
+            if (!onDemand && units.isOnDemand()) {
                 throw ErrorMessage.UPDATE_UNITS_MISSING.refusal();
             }
             if (!onDemand && !table.indexes(Kind.VECTOR).isEmpty()) {
                 throw VectorMessage.STAYS_ON_DEMAND.refusal();
             }
             return new TableSettings(
-                    onDemand ? Throughput.ON_DEMAND : units,
+                    OnDemandRequest.apply(
+                            maximum,
+                            onDemand && !units.isOnDemand() ? Throughput.ON_DEMAND : units),
                     onDemand ? nowMillis : 0,
                     false,
                     table.settings().infrequentAccess(),
                     Optional.empty(),
                     Optional.empty(),
-                    0);
+                    0,
+                    encryption == null ? table.settings().encryptionKey() : encryption.key());
         }
     }
 

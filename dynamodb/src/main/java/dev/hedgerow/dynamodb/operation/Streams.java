@@ -18,10 +18,12 @@ import dev.hedgerow.dynamodb.wire.JsonOutput;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +48,13 @@ public final class Streams {
 
     private final ReadExecutor readExecutor;
     private final Clock clock;
+    private final InstantSource expiry;
 
-    public Streams(ReadExecutor readExecutor, Clock clock) {
+    /**
+     * @param expiry the time from which the retention of records is measured
+     */
+    public Streams(ReadExecutor readExecutor, Clock clock, InstantSource expiry) {
+        this.expiry = expiry;
         this.readExecutor = readExecutor;
         this.clock = clock;
     }
@@ -227,6 +234,7 @@ public final class Streams {
                     }
                     default -> new Position(stream.begin(), 0);
                 };
+        requireNotLost(reader, from);
         boolean horizon = from.stamp().compareTo(stream.begin()) <= 0;
         if (!horizon && before(TableMaintenanceJob.CHANGES_KEPT).isAfter(from.stamp())) {
             throw ErrorMessage.STREAM_TRIMMED.refusal();
@@ -236,9 +244,17 @@ public final class Streams {
         return JsonOutput.object(out -> out.writeStringProperty("ShardIterator", iterator.text()));
     }
 
+    /** A reader that has seen records from before a restore cannot continue behind them. */
+    private static void requireNotLost(Reader reader, Position next) {
+        long seen = next.stamp().value() - (next.place() == 0 ? 1 : 0);
+        if (LostCommits.restoredTo(reader, new CommitTimestamp(Math.max(0, seen))).isPresent()) {
+            throw ErrorMessage.STREAM_TRIMMED.refusal();
+        }
+    }
+
     /** The first timestamp of the time this long ago. */
     private CommitTimestamp before(Duration ago) {
-        return CommitTimestamp.at(clock.instant().minus(ago));
+        return CommitTimestamp.at(expiry.instant().minus(ago));
     }
 
     /** The position where reading continues. For the oldest record it may have moved. */
@@ -271,6 +287,7 @@ public final class Streams {
                     tableResolver.read(reader ->
                             find(reader, new Arns.Part(iterator.table(), iterator.label())));
             Position from = from(iterator);
+            requireNotLost(tableResolver.reader(), from);
             KeyRange range =
                     StreamRecords.all(stream.stream().id())
                             .startingAt(StreamRecords.key(stream.stream().id(), from));

@@ -59,6 +59,7 @@ final class TableDescription {
         keys(out, table.keys());
         billing(out, table.settings());
         throughput(out, table.settings().throughput());
+        table.settings().encryptionKey().ifPresent(key -> encryption(out, key));
         stream(out, table);
         indexes(out, "LocalSecondaryIndexes", table, tableStatistics, Kind.LOCAL);
         indexes(out, "GlobalSecondaryIndexes", table, tableStatistics, Kind.GLOBAL);
@@ -123,6 +124,29 @@ final class TableDescription {
         out.writeNumberProperty("NumberOfDecreasesToday", 0);
         out.writeNumberProperty("ReadCapacityUnits", units.reads());
         out.writeNumberProperty("WriteCapacityUnits", units.writes());
+        out.writeEndObject();
+        if (units.maxReads() != 0 || units.maxWrites() != 0) {
+            out.writeName("OnDemandThroughput");
+            out.writeStartObject();
+            if (units.maxReads() != 0) {
+                out.writeNumberProperty("MaxReadRequestUnits", units.maxReads());
+            }
+            if (units.maxWrites() != 0) {
+                out.writeNumberProperty("MaxWriteRequestUnits", units.maxWrites());
+            }
+            out.writeEndObject();
+        }
+    }
+
+    /** What was asked for, with the true status: the node does not encrypt. */
+    private static void encryption(JsonGenerator out, String key) {
+        out.writeName("SSEDescription");
+        out.writeStartObject();
+        out.writeStringProperty("Status", "DISABLED");
+        out.writeStringProperty("SSEType", "KMS");
+        if (key.startsWith("arn:")) {
+            out.writeStringProperty("KMSMasterKeyArn", key);
+        }
         out.writeEndObject();
     }
 

@@ -6,6 +6,7 @@ import dev.hedgerow.dynamodb.item.SchemaValidation;
 import dev.hedgerow.dynamodb.request.CreateTableRequest;
 import dev.hedgerow.dynamodb.request.IndexRequest;
 import dev.hedgerow.dynamodb.request.KeyMember;
+import dev.hedgerow.dynamodb.request.OnDemandRequest;
 import dev.hedgerow.dynamodb.request.TableRequest;
 import dev.hedgerow.dynamodb.request.ThroughputRequest;
 import dev.hedgerow.dynamodb.request.UpdateTableRequest;
@@ -49,6 +50,15 @@ final class TableUpdate {
             throw ErrorMessage.TABLE_CHANGING.refusal(word(table.state()), table.name());
         }
         TableSchema changed = units(table);
+        TableSettings settings = changed.settings();
+        changed =
+                changed.with(
+                        settings.with(
+                                OnDemandRequest.apply(request.maximum, settings.throughput()),
+                                settings.onDemandSince()));
+        if (request.encryption != null) {
+            changed = changed.with(changed.settings().withEncryptionKey(request.encryption.key()));
+        }
         changed = stream(changed);
         if (request.deletionProtection != null) {
             changed = changed.with(changed.settings().withProtection(request.deletionProtection));
@@ -86,11 +96,10 @@ final class TableUpdate {
     private TableSchema units(TableSchema table) {
         TableSettings settings = table.settings();
         if (request.isOnDemand()) {
-            TableSchema onDemand =
-                    table.with(
-                            settings.onDemand()
-                                    ? settings
-                                    : settings.with(Throughput.ON_DEMAND, nowMillis));
+            if (settings.onDemand()) {
+                return table;
+            }
+            TableSchema onDemand = table.with(settings.with(Throughput.ON_DEMAND, nowMillis));
             for (IndexSchema index : table.indexes()) {
                 onDemand = onDemand.with(index.with(Throughput.ON_DEMAND));
             }
@@ -118,9 +127,7 @@ final class TableUpdate {
     /** Checks that each global index of a provisioned table has its own units. */
     private static void checkIndexUnits(TableSchema table) {
         for (IndexSchema index : table.indexes()) {
-            if (index.global()
-                    && !table.settings().onDemand()
-                    && index.throughput().equals(Throughput.ON_DEMAND)) {
+            if (index.global() && !table.settings().onDemand() && index.throughput().isOnDemand()) {
                 throw ErrorMessage.INDEX_NO_THROUGHPUT.refusal(index.name());
             }
         }
@@ -151,12 +158,16 @@ final class TableUpdate {
 
     private static TableSchema updated(TableSchema table, IndexRequest request) {
         IndexSchema index = global(table, SchemaValidation.require(request.name), "update");
+        if (request.throughput == null) {
+            return table.with(
+                    index.with(OnDemandRequest.apply(request.maximum, index.throughput())));
+        }
         if (table.settings().onDemand()) {
             throw ErrorMessage.TABLE_THROUGHPUT_ON_DEMAND.refusal();
         }
         ThroughputRequest units = SchemaValidation.require(request.throughput);
         units.checkBounds();
-        Throughput requested = units.units();
+        Throughput requested = OnDemandRequest.apply(request.maximum, units.units());
         if (requested.equals(index.throughput())) {
             throw ErrorMessage.UPDATE_INDEX_UNITS_SAME.refusal(
                     requested.reads(), requested.writes(), index.name());

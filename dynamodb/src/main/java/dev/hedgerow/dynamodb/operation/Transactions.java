@@ -41,6 +41,7 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.AsyncOutcome;
 import dev.hedgerow.store.Transaction;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -67,12 +68,15 @@ public final class Transactions {
     private final Expressions expressions;
     private final WriteRequestParser requests;
     private final Environment environment;
+    private final InstantSource expiry;
 
     public Transactions(
             ReadExecutor readExecutor,
             WriteExecutor writeExecutor,
             Expressions expressions,
-            Environment environment) {
+            Environment environment,
+            InstantSource expiry) {
+        this.expiry = expiry;
         this.readExecutor = readExecutor;
         this.writeExecutor = writeExecutor;
         this.expressions = expressions;
@@ -306,7 +310,8 @@ public final class Transactions {
                                 tx,
                                 transactionSpec.token(),
                                 transactionSpec.digest().orElseThrow(),
-                                environment.clock().millis());
+                                environment.clock().millis(),
+                                expiry.millis());
         var capacities = new TreeMap<String, Capacity>();
         long bytes = 0;
         for (int i = 0; i < changes.size(); i++) {

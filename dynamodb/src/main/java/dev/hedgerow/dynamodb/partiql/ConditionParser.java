@@ -114,7 +114,9 @@ final class ConditionParser {
         if (statementTokens.takeWord("BETWEEN")) {
             Operand low = operand();
             statementTokens.expectWord("AND");
-            condition = new Condition.Between(left, low, operand());
+            Operand high = operand();
+            requireOrdered("BETWEEN", left, low, high);
+            condition = new Condition.Between(left, low, high);
         } else if (statementTokens.takeWord("IN")) {
             condition = new Condition.In(left, candidates());
         } else {
@@ -125,13 +127,17 @@ final class ConditionParser {
 
     private static Condition compare(Comparator comparator, Operand left, Operand right) {
         if (comparator != Comparator.EQUAL && comparator != Comparator.NOT_EQUAL) {
-            for (Operand each : List.of(left, right)) {
-                if (each instanceof Operand.Literal(Value value) && !value.type().isOrdered()) {
-                    throw ErrorMessage.OPERATOR_OPERAND.refusal(comparator.symbol(), value.type());
-                }
-            }
+            requireOrdered(comparator.symbol(), left, right);
         }
         return new Condition.Compare(comparator, left, right);
+    }
+
+    private static void requireOrdered(String operator, Operand... operands) {
+        for (Operand each : operands) {
+            if (each instanceof Operand.Literal(Value value) && !value.type().isOrdered()) {
+                throw ErrorMessage.OPERATOR_OPERAND.refusal(operator, value.type());
+            }
+        }
     }
 
     /** A function with an optional comparison: {@code attribute_exists(a) = false}. */

@@ -67,13 +67,16 @@ public final class CreateTableRequest extends TableRequest {
                         : Optional.empty();
         var settings =
                 new TableSettings(
-                        throughput == null ? Throughput.ON_DEMAND : throughput.units(),
+                        OnDemandRequest.apply(
+                                maximum,
+                                throughput == null ? Throughput.ON_DEMAND : throughput.units()),
                         throughput == null ? nowMillis : 0,
                         Boolean.TRUE.equals(deletionProtection),
                         CLASSES.getLast().equals(tableClass),
                         Optional.empty(),
                         view,
-                        0);
+                        0,
+                        encryption == null ? Optional.empty() : encryption.key());
         Map<String, Type> types = types();
         List<IndexSchema> indexes = new ArrayList<>();
         addIndexes(indexes, localIndexes, false, types);
@@ -213,6 +216,9 @@ public final class CreateTableRequest extends TableRequest {
             throw ErrorMessage.INDEXES_TOO_MANY.refusal("LocalSecondaryIndex", LOCAL_MAX);
         }
         for (IndexRequest index : indexes) {
+            if (index.maximum != null) {
+                throw ErrorMessage.TABLE_SETTING.refusal("OnDemandThroughput of a local index");
+            }
             List<String> keys = KeyMember.names(SchemaValidation.require(index.keySchema));
             if (keys.size() < 2) {
                 throw ErrorMessage.LOCAL_INDEX_NO_RANGE.refusal(

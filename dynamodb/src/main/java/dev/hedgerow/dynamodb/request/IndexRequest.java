@@ -19,6 +19,7 @@ public final class IndexRequest {
     @Nullable public String name;
     @Nullable List<KeyMember> keySchema;
     @Nullable public ThroughputRequest throughput;
+    @Nullable public OnDemandRequest maximum;
     private @Nullable ProjectionRequest projection;
 
     public static IndexRequest read(JsonInput input) {
@@ -32,6 +33,7 @@ public final class IndexRequest {
             case "IndexName" -> name = input.string();
             case "KeySchema" -> keySchema = KeyMember.list(input, "KeyType");
             case "ProvisionedThroughput" -> throughput = ThroughputRequest.read(input);
+            case "OnDemandThroughput" -> maximum = OnDemandRequest.read(input);
             case "Projection" -> projection = ProjectionRequest.read(input);
             default -> UnsupportedSettings.check(member, input);
         }
@@ -101,7 +103,8 @@ public final class IndexRequest {
                 KeyMember.keys(SchemaValidation.require(keySchema), types),
                 SchemaValidation.require(projection).projected(),
                 state,
-                throughput == null ? Throughput.ON_DEMAND : throughput.units(),
+                OnDemandRequest.apply(
+                        maximum, throughput == null ? Throughput.ON_DEMAND : throughput.units()),
                 Optional.empty());
     }
 }

@@ -16,6 +16,8 @@ public abstract sealed class TableRequest permits CreateTableRequest, UpdateTabl
     @Nullable public List<KeyMember> definitions;
     @Nullable public String billingMode;
     @Nullable public ThroughputRequest throughput;
+    @Nullable public OnDemandRequest maximum;
+    @Nullable public EncryptionRequest encryption;
     @Nullable public StreamRequest stream;
     @Nullable public Boolean deletionProtection;
     @Nullable public String tableClass;
@@ -27,6 +29,8 @@ public abstract sealed class TableRequest permits CreateTableRequest, UpdateTabl
             case "AttributeDefinitions" -> definitions = KeyMember.list(input, "AttributeType");
             case "BillingMode" -> billingMode = input.string();
             case "ProvisionedThroughput" -> throughput = ThroughputRequest.read(input);
+            case "OnDemandThroughput" -> maximum = OnDemandRequest.read(input);
+            case "SSESpecification" -> encryption = EncryptionRequest.read(input);
             case "StreamSpecification" -> stream = StreamRequest.read(input);
             case "TableClass" -> tableClass = input.string();
             case "DeletionProtectionEnabled" -> deletionProtection = input.bool();

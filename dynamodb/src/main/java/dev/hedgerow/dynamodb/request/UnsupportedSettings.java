@@ -6,11 +6,11 @@ import java.util.Set;
 
 /**
  * Settings of tables and indexes that DynamoDB has and this server does not support. A request with
- * one is refused, because a table without the requested encryption, policy or replicas does not
- * fulfil the request.
+ * one is refused, because a table without the requested policy or replicas does not fulfil the
+ * request.
  */
 final class UnsupportedSettings {
-    private static final String ENCRYPTION = "SSESpecification";
+
     private static final Set<String> NAMES =
             Set.of(
                     "ResourcePolicy",
@@ -25,14 +25,7 @@ final class UnsupportedSettings {
 
     /** Skips a member that DynamoDB does not have, and refuses the others. */
     static void check(String name, JsonInput input) {
-        if (name.equals(ENCRYPTION)) {
-            input.structure((member, value) -> {
-                if (member.equals("Enabled") && !value.bool()) {
-                    return;
-                }
-                throw ErrorMessage.TABLE_SETTING.refusal(ENCRYPTION);
-            });
-        } else if (NAMES.contains(name)) {
+        if (NAMES.contains(name)) {
             throw ErrorMessage.TABLE_SETTING.refusal(name);
         } else {
             input.skip();

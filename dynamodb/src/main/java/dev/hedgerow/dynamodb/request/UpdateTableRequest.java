@@ -123,7 +123,12 @@ public final class UpdateTableRequest extends TableRequest {
             throw ErrorMessage.UPDATE_NAME_LENGTH.refusal();
         }
         checkMembers(name);
-        boolean other = billingMode != null || throughput != null || stream != null;
+        boolean other =
+                billingMode != null
+                        || throughput != null
+                        || stream != null
+                        || maximum != null
+                        || encryption != null;
         boolean alone = deletionProtection != null || tableClass != null;
         boolean indexes = !indexUpdates.isEmpty() || !vectorIndexUpdates.isEmpty();
         if (!other && !alone && !indexes) {
@@ -156,8 +161,11 @@ public final class UpdateTableRequest extends TableRequest {
                 parameterValidation
                         .notNull(member + "update.indexName", update.update.name)
                         .nameInCharacters(
-                                member + "update.indexName", update.update.name, NAME_LEAST)
-                        .notNull(member + "update.provisionedThroughput", update.update.throughput);
+                                member + "update.indexName", update.update.name, NAME_LEAST);
+                if (update.update.maximum == null) {
+                    parameterValidation.notNull(
+                            member + "update.provisionedThroughput", update.update.throughput);
+                }
                 if (update.update.throughput != null) {
                     update.update.throughput.check(
                             parameterValidation, member + "update.provisionedThroughput");

@@ -17,7 +17,7 @@ final class TableSchemaCodec {
     private static final int FORMAT = 1;
 
     /** The place of the part that only vector indexes have. */
-    private static final int VECTOR = 9;
+    private static final int VECTOR = 8;
 
     private TableSchemaCodec() {}
 
@@ -62,8 +62,7 @@ final class TableSchemaCodec {
                 index.projection().name(),
                 Tuple.ofAll(index.nonKeyAttributes()),
                 index.state().name(),
-                index.throughput().reads(),
-                index.throughput().writes());
+                encode(index.throughput()));
     }
 
     private static Tuple encode(TableSettings settings) {
@@ -77,14 +76,22 @@ final class TableSchemaCodec {
                                         e.changedMillis()))
                         .orElse(Tuple.of());
         return Tuple.of(
-                settings.throughput().reads(),
-                settings.throughput().writes(),
+                encode(settings.throughput()),
+                settings.encryptionKey().orElse(null),
                 settings.onDemandSince(),
                 settings.deletionProtection(),
                 settings.infrequentAccess(),
                 expiry,
                 settings.stream().map(TableSchemaCodec::encode).orElse(Tuple.of()),
                 settings.recoverableSince());
+    }
+
+    private static Tuple encode(Throughput units) {
+        return Tuple.of(units.reads(), units.writes(), units.maxReads(), units.maxWrites());
+    }
+
+    private static Throughput throughput(Tuple row) {
+        return new Throughput(row.number(0), row.number(1), row.number(2), row.number(3));
     }
 
     static Tuple encode(StreamDefinition stream) {
@@ -129,7 +136,7 @@ final class TableSchemaCodec {
                 new IndexSchema.Projected(
                         ProjectionType.valueOf(index.string(4)), strings(index.tuple(5))),
                 IndexSchema.State.valueOf(index.string(6)),
-                new Throughput(index.number(7), index.number(8)),
+                throughput(index.tuple(7)),
                 index.size() > VECTOR
                         ? Optional.of(vector(index.tuple(VECTOR)))
                         : Optional.empty());
@@ -153,13 +160,14 @@ final class TableSchemaCodec {
         Tuple expiry = row.tuple(5);
         Tuple stream = row.tuple(6);
         return new TableSettings(
-                new Throughput(row.number(0), row.number(1)),
+                throughput(row.tuple(0)),
                 row.number(2),
                 row.bool(3),
                 row.bool(4),
                 expiry.size() == 0 ? Optional.empty() : Optional.of(expiry(expiry)),
                 stream.size() == 0 ? Optional.empty() : Optional.of(stream(stream)),
-                row.number(7));
+                row.number(7),
+                row.isNull(1) ? Optional.empty() : Optional.of(row.string(1)));
     }
 
     private static TimeToLive expiry(Tuple row) {

@@ -8,6 +8,8 @@ import java.util.Optional;
  * @param onDemandSince since 1970 in ms; 0 for a provisioned table
  * @param infrequentAccess the table class, which is only stored and reported
  * @param recoverableSince since 1970 in ms; 0 if point-in-time recovery is off
+ * @param encryptionKey present if {@code SSESpecification} has asked for encryption, which the node
+ *     does not apply; an empty string for the default key
  */
 public record TableSettings(
         Throughput throughput,
@@ -16,12 +18,20 @@ public record TableSettings(
         boolean infrequentAccess,
         Optional<TimeToLive> expiry,
         Optional<StreamDefinition> stream,
-        long recoverableSince) {
+        long recoverableSince,
+        Optional<String> encryptionKey) {
 
     /** Settings of system tables. */
     public static final TableSettings SYSTEM =
             new TableSettings(
-                    Throughput.ON_DEMAND, 1, false, false, Optional.empty(), Optional.empty(), 0);
+                    Throughput.ON_DEMAND,
+                    1,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    0,
+                    Optional.empty());
 
     public boolean onDemand() {
         return onDemandSince > 0;
@@ -35,7 +45,8 @@ public record TableSettings(
                 infrequentAccess,
                 expiry,
                 stream,
-                recoverableSince);
+                recoverableSince,
+                encryptionKey);
     }
 
     public TableSettings withProtection(boolean next) {
@@ -46,7 +57,8 @@ public record TableSettings(
                 infrequentAccess,
                 expiry,
                 stream,
-                recoverableSince);
+                recoverableSince,
+                encryptionKey);
     }
 
     public TableSettings withInfrequentAccess(boolean next) {
@@ -57,7 +69,8 @@ public record TableSettings(
                 next,
                 expiry,
                 stream,
-                recoverableSince);
+                recoverableSince,
+                encryptionKey);
     }
 
     public TableSettings withExpiry(Optional<TimeToLive> next) {
@@ -68,7 +81,8 @@ public record TableSettings(
                 infrequentAccess,
                 next,
                 stream,
-                recoverableSince);
+                recoverableSince,
+                encryptionKey);
     }
 
     public TableSettings withStream(Optional<StreamDefinition> next) {
@@ -79,7 +93,8 @@ public record TableSettings(
                 infrequentAccess,
                 expiry,
                 next,
-                recoverableSince);
+                recoverableSince,
+                encryptionKey);
     }
 
     public TableSettings withRecoverableSince(long next) {
@@ -90,6 +105,19 @@ public record TableSettings(
                 infrequentAccess,
                 expiry,
                 stream,
+                next,
+                encryptionKey);
+    }
+
+    public TableSettings withEncryptionKey(Optional<String> next) {
+        return new TableSettings(
+                throughput,
+                onDemandSince,
+                deletionProtection,
+                infrequentAccess,
+                expiry,
+                stream,
+                recoverableSince,
                 next);
     }
 }

@@ -37,7 +37,7 @@ final class TransactionTokensTest {
     private long steps(Store store) {
         long before = disk.steps();
         String token = "token " + number++;
-        boolean done = store.transact(tx -> TransactionTokens.isDone(tx, token, DIGEST, now));
+        boolean done = store.transact(tx -> TransactionTokens.isDone(tx, token, DIGEST, now, now));
         assertThat(done).isFalse();
         return disk.steps() - before;
     }

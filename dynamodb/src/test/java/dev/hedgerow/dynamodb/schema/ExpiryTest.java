@@ -9,6 +9,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -221,5 +222,21 @@ final class ExpiryTest {
         // each: pk and one character, sk and a digit, g and one character, goes and a digit
         assertThat(testTables.ok("DescribeTable", DESCRIBE))
                 .contains("'ItemCount':2,'TableSizeBytes':" + 2 * (3 + 4 + 2 + 6));
+    }
+
+    @Test
+    void itemsOutliveATimeThatAWrongClockHasMovedAhead() {
+        put("next month", now() + Duration.ofDays(30).toSeconds());
+        enable();
+        testTables.die();
+        testTables.clockJumps(Duration.ofDays(40));
+        Instant before = testTables.store.time();
+        testTables.later(Duration.ofMinutes(11));
+        assertThat(testTables.store.time()).isAfter(before.plus(Duration.ofDays(39)));
+        testTables.clockJumps(Duration.ofDays(-40));
+        testTables.start();
+
+        testTables.upkeep();
+        assertThat(count()).isOne();
     }
 }

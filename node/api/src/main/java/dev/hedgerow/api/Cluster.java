@@ -6,8 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster with its members. */
-public record Cluster(String id, List<Member> members) {
+/**
+ * A cluster with its members.
+ *
+ * @param retentionDays how long old versions stay readable
+ */
+public record Cluster(String id, List<Member> members, int retentionDays) {
     /**
      * A member.
      *
@@ -98,13 +102,18 @@ public record Cluster(String id, List<Member> members) {
      * @param role as in {@link Member}
      * @param behind the committed log entries that it has not applied
      * @param bytes the approximate size of the member's storage for all groups
+     * @param clockOffsetMillis how far the member's wall clock is ahead of the cluster's time
      */
     public record Replica(
             String node,
             String address,
             @Constraint(oneOf = {"leader", "voter", "learner"}) String role,
             Optional<Long> behind,
-            Optional<Long> bytes) {}
+            Optional<Long> bytes,
+            Optional<Long> clockOffsetMillis) {}
+
+    /** A request to change how long old versions stay readable. */
+    public record ChangeRetention(@Constraint(min = 1, max = 3650) int days) {}
 
     /** A request to change the leader. */
     public record ChangeLeader(

@@ -5,7 +5,6 @@ import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
@@ -23,13 +22,10 @@ import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
-import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.service.Principal;
-import dev.hedgerow.store.Backup;
-import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Stores;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -55,6 +51,9 @@ public final class Main {
 
     /** A member that is further behind reports that it is not ready. */
     private static final Duration LAG_MAX = Duration.ofSeconds(1);
+
+    /** Failures of a member that its next start would repeat. */
+    private static final Set<Failure> PERMANENT = Set.of(Failure.CORRUPT, Failure.WRONG_STATE);
 
     private static final System.Logger LOG = System.getLogger(Main.class.getName());
 
@@ -97,11 +96,11 @@ public final class Main {
                 return;
             }
             if (command.equals("backup")) {
-                print(backup(rest));
+                print(OfflineCommands.backup(rest));
                 return;
             }
             if (command.equals("cluster")) {
-                print(foundCluster(rest.subList(Math.min(1, rest.size()), rest.size())));
+                print(OfflineCommands.cluster(rest));
                 return;
             }
             var configuration = ConfigurationReader.read(words, System.getenv());
@@ -110,6 +109,10 @@ public final class Main {
             System.err.println("hedgerow: " + e.getMessage());
             e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
             System.exit(e.failure().kind().exitCode());
+        } catch (RuntimeException | Error e) {
+            // threads of libraries would keep a process alive that serves nothing
+            LOG.log(Level.ERROR, "hedgerow failed unexpectedly", e);
+            System.exit(Failure.INTERNAL.kind().exitCode());
         }
     }
 
@@ -140,55 +143,6 @@ public final class Main {
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "Expected 'hedgerow config reference' or 'hedgerow config show'");
-    }
-
-    /** {@code cluster init} with flags as of {@code up}. */
-    private static String foundCluster(List<String> flags) {
-        var configuration = ConfigurationReader.read(flags, System.getenv());
-        try (var _ = NodeFiles.lock(configuration.data())) {
-            String address = ClusterStart.found(configuration, Environment.system());
-            return """
-            The node in %1$s is the first member of a cluster, at %2$s
-            Start it with:                  hedgerow up --data %1$s
-            Then let other nodes join with: hedgerow cluster token\
-            """
-                    .formatted(configuration.data(), address);
-        }
-    }
-
-    /** {@code backup check BACKUP}, or {@code backup restore BACKUP --data DIR}. */
-    private static String backup(List<String> words) {
-        if (words.size() == 2 && words.getFirst().equals("check")) {
-            Path folder = Path.of(words.get(1));
-            Backup whole = Backups.verify(folder);
-            return "The backup is complete: %,d bytes up to %s%s"
-                    .formatted(whole.bytes(), whole.stamp().instant(), warning(folder));
-        }
-        if (words.size() != 4
-                || !words.getFirst().equals("restore")
-                || !words.get(2).equals("--data")) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "Expected 'hedgerow backup restore BACKUP --data DIR' or 'hedgerow backup check"
-                            + " BACKUP'");
-        }
-        Path source = Path.of(words.get(1));
-        Path data = Path.of(words.get(3));
-        Backup backup = RestoredDataFolder.restore(source, data);
-        return """
-        Restored %,d bytes up to %s into %s
-        Start it with: hedgerow up --data %s
-        At its first start the node writes a new administrator's token.%s\
-        """
-                .formatted(backup.bytes(), backup.stamp().instant(), data, data, warning(source));
-    }
-
-    /** A warning about a backup that other users can read. */
-    private static String warning(Path backup) {
-        return PrivateFolders.isOpen(backup)
-                ? "\nOther users of this machine can read the backup, and access keys in it: chmod 700 "
-                        + backup
-                : "";
     }
 
     private static String help() {
@@ -295,8 +249,12 @@ public final class Main {
     /** Ends the process at once: to close the node would need the disk that has failed. */
     private static void end(HedgerowException failure) {
         String message =
-                "%s. This node exits; the rest of its cluster continues. Start it again; if its disk is full, it continues when space is available"
-                        .formatted(failure.getMessage());
+                "%s. This node exits; the rest of its cluster continues%s"
+                        .formatted(
+                                failure.getMessage(),
+                                PERMANENT.contains(failure.failure())
+                                        ? ""
+                                        : ". Start it again; if its disk is full, it continues when space is available");
         LOG.log(Level.ERROR, message, failure);
         System.err.println("hedgerow: " + message);
         Runtime.getRuntime().halt(failure.failure().kind().exitCode());
@@ -351,8 +309,16 @@ public final class Main {
                             ? NodeStatus.Check.passed("dynamodb")
                             : new NodeStatus.Check("dynamodb", false, "the port is not open yet"));
         }
+        node.get().map(Main::writeCheck).ifPresent(checks::add);
         node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);
         return checks;
+    }
+
+    private static NodeStatus.Check writeCheck(Node started) {
+        return started.writeFailure()
+                .map(failure ->
+                        new NodeStatus.Check("writes", false, String.valueOf(failure.getMessage())))
+                .orElseGet(() -> NodeStatus.Check.passed("writes"));
     }
 
     private static NodeStatus.Check clusterCheck(Duration lag) {

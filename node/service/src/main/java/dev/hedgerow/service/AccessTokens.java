@@ -36,6 +36,7 @@ public final class AccessTokens {
     private static final String SECRET = "hg_";
     private static final String ID = "to_";
     private static final int BYTES = 32;
+    private static final int REVOKED_AT_ONCE = 1_000;
     private static final Duration SESSION_MAX = Duration.ofDays(7);
 
     /** Sessions of one token. A further one ends the oldest. */
@@ -105,6 +106,23 @@ public final class AccessTokens {
         });
     }
 
+    /** Revokes the tokens, sessions and access keys of all tenants. The node does not serve yet. */
+    public static void revokeAll(Store store) {
+        for (String kind : List.of("access", "token", "session", TableKeys.KEY)) {
+            KeyRange rows = KeyRange.prefix(SERVICE, Tuple.of(kind));
+            int deleted;
+            do {
+                deleted =
+                        store.transact(tx -> {
+                            List<Reader.Entry> page =
+                                    tx.scan(rows, REVOKED_AT_ONCE, Reader.Direction.ASCENDING);
+                            page.forEach(row -> tx.delete(row.key()));
+                            return page.size();
+                        });
+            } while (deleted == REVOKED_AT_ONCE);
+        }
+    }
+
     /** Whether there is any valid token. */
     public boolean exist() {
         try (var snapshot = store.snapshot()) {
@@ -158,7 +176,7 @@ public final class AccessTokens {
                                             Failure.UNAUTHENTICATED,
                                             "A session begins with an access token, and %s is none"
                                                     .formatted(principal.token())));
-            endSessions(tx, token, SESSIONS_MAX - 1, now);
+            endSessions(tx, token, SESSIONS_MAX - 1, store.expiryTime());
             Instant latest = now.plus(SESSION_MAX);
             Instant expires = token.expires().filter(latest::isAfter).orElse(latest);
             AccessToken session =

@@ -3,6 +3,7 @@ package dev.hedgerow.service;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -12,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Creates backups of the store, which contains all data of a node. */
 public final class BackupUseCases {
@@ -42,9 +44,11 @@ public final class BackupUseCases {
      * Backs up the store at one timestamp into a folder of the node's machine, while the node runs.
      *
      * @param folder an absolute path; empty or new
-     * @throws HedgerowException ALREADY_EXISTS, DISK_FULL, INPUT_OUTPUT
+     * @param checkPlace throws if the node would not keep a backup in that directory
+     * @throws HedgerowException INVALID_REQUEST, ALREADY_EXISTS, DISK_FULL, INPUT_OUTPUT
      */
-    public CreatedBackup backup(Principal principal, String folder, Optional<String> key) {
+    public CreatedBackup backup(
+            Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "back up the node");
         String act = "backup " + folder;
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
@@ -52,6 +56,7 @@ public final class BackupUseCases {
             return decode(folder, earlier.orElseThrow());
         }
         Path target = path(folder);
+        checkPlace.accept(target);
         serviceDependencies.store().catchUp();
         if (PrivateFolders.isEmpty(target)) {
             // a backup has all secrets of the store
@@ -82,7 +87,7 @@ public final class BackupUseCases {
         try {
             Path path = Path.of(folder);
             if (path.isAbsolute()) {
-                return path.normalize();
+                return LocalPaths.requireLocal(path.normalize());
             }
         } catch (InvalidPathException e) {
             // reported below, like a path that is not absolute

@@ -15,6 +15,7 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -213,6 +214,13 @@ public final class BranchUseCases {
     /** The last commit in the store. Later reads have at least its state. */
     public CommitTimestamp lastCommitted() {
         return serviceDependencies.store().lastCommitted();
+    }
+
+    /** Whether a restore has dropped the commit. */
+    public boolean isLost(CommitTimestamp commit) {
+        try (var now = serviceDependencies.store().snapshot()) {
+            return LostCommits.restoredTo(now, commit).isPresent();
+        }
     }
 
     public GraphChanges changes(Principal principal, String graph) {

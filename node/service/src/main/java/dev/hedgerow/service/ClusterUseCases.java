@@ -17,6 +17,7 @@ import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import java.util.Optional;
 /** Lists and changes the members and the ranges of the node's cluster. */
 public final class ClusterUseCases {
     private static final System.Logger LOG = System.getLogger(ClusterUseCases.class.getName());
+
+    /** The longest retention, of a cluster and of a single node. */
+    public static final int RETENTION_DAYS_MAX = 3_650;
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
@@ -48,7 +52,7 @@ public final class ClusterUseCases {
     }
 
     /** The members of a cluster with its id. */
-    public record Members(String cluster, List<ClusterMember> members) {
+    public record Members(String cluster, List<ClusterMember> members, Duration retention) {
         public Members {
             members = List.copyOf(members);
         }
@@ -62,7 +66,24 @@ public final class ClusterUseCases {
      */
     public Members members(Principal principal) {
         authorizer.checkTenant(principal, AccessLevel.READ, "list the members of the cluster");
-        return new Members(cluster().id(), cluster().members());
+        return shown(cluster().members());
+    }
+
+    private Members shown(List<ClusterMember> members) {
+        return new Members(cluster().id(), members, cluster().retention());
+    }
+
+    /** Sets how long old versions stay readable on all members. */
+    public Members setRetention(Principal principal, int days) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the retention");
+        if (days < 1 || days > RETENTION_DAYS_MAX) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The retention is 1 to %d days, not %d".formatted(RETENTION_DAYS_MAX, days));
+        }
+        cluster().setRetention(Duration.ofDays(days));
+        LOG.log(Level.INFO, "retention set to {0} days by {1}", days, principal.actor());
+        return shown(cluster().members());
     }
 
     /**
@@ -186,7 +207,7 @@ public final class ClusterUseCases {
     /** Makes another member the leader of a group. */
     public Members transfer(Principal principal, int group, String node) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the leader");
-        return new Members(cluster().id(), cluster().transfer(group, new InstanceId(node)));
+        return shown(cluster().transfer(group, new InstanceId(node)));
     }
 
     /** The checksum of a member's data at a timestamp. */
@@ -215,6 +236,6 @@ public final class ClusterUseCases {
                 replaceInstance.startForRemoved(
                         new InstanceId(node), Origin.of(principal.actor(), principal.tenant()));
         LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, principal.actor());
-        return new Members(cluster().id(), left);
+        return shown(left);
     }
 }

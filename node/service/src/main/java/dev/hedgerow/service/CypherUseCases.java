@@ -18,6 +18,8 @@ import dev.hedgerow.query.SlowQueryLog;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.store.LostCommits;
+import dev.hedgerow.store.Store;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +31,12 @@ public final class CypherUseCases {
     private final Authorizer authorizer;
     private final Queries queries;
     private final Clock clock;
+    private final Store store;
 
     CypherUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer) {
         this.authorizer = authorizer;
         this.queries = serviceDependencies.queries();
+        this.store = serviceDependencies.store();
         this.clock = serviceDependencies.environment().clock();
     }
 
@@ -58,6 +62,7 @@ public final class CypherUseCases {
     public QueryResponse query(Principal principal, String graph, Request request) {
         ViewAddress address = ViewAddress.parse(request.at());
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        requireKept(request);
         WriteAccess access =
                 branch -> {
                     if (request.readOnly()) {
@@ -77,6 +82,17 @@ public final class CypherUseCases {
                 open.entry().name(),
                 request.at(),
                 queries.run(open, past(open, address), request.query(), access));
+    }
+
+    /** A later commit does not contain one that a restore has dropped. */
+    private void requireKept(Request request) {
+        request.query()
+                .minCommit()
+                .ifPresent(commit -> {
+                    try (var now = store.snapshot()) {
+                        LostCommits.requireKept(now, commit);
+                    }
+                });
     }
 
     /** Finds problems in the text of a query, without running it. */
@@ -110,6 +126,7 @@ public final class CypherUseCases {
     public Optional<QueryRows> stream(Principal principal, String graph, Request request) {
         ViewAddress address = ViewAddress.parse(request.at());
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        requireKept(request);
         return queries.stream(open, past(open, address), request.query())
                 .map(stream -> new QueryRows(open.entry().name(), request.at(), stream));
     }

@@ -23,6 +23,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.MatchingRowSearch;
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
@@ -233,6 +234,9 @@ public final class RowUseCases {
             int limit,
             Duration patience) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the feed", graph);
+        try (var now = serviceDependencies.store().snapshot()) {
+            LostCommits.requireKept(now, after);
+        }
         try (Store.Watch watch = open.watch(branch)) {
             List<Commit.Changes> commits = open.feed(branch, after, limit);
             return commits.isEmpty() && patience.isPositive() && watch.await(patience)

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class TableKeys {
     private static final Subspace SERVICE = new Subspace(20, "service");
-    private static final String KEY = "key";
+    static final String KEY = "key";
     private static final String ID = "AK";
     private static final int SECRET_BYTES = 30;
 

@@ -6,18 +6,11 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
-import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.NodeCertificate;
-import dev.hedgerow.raft.RaftGroupOptions;
-import dev.hedgerow.raft.RatisGroups;
-import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
-import dev.hedgerow.store.Stores;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PublicKey;
@@ -29,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -52,14 +44,6 @@ public final class Cluster {
     /** Names of this machine, which every certificate for clients has. */
     private static final List<String> LOCAL_NAMES = List.of("localhost", "127.0.0.1", "::1");
 
-    private static final System.Logger LOG = System.getLogger(Cluster.class.getName());
-
-    /** Free space without which a node does not start, because it would soon end again. */
-    private static final long ROOM_MIN = 16L << 20;
-
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration REPORT_EVERY = Duration.ofSeconds(10);
-
     private final Path data;
     private final ClusterFolder folder;
     private final ClusterSettings settings;
@@ -67,9 +51,7 @@ public final class Cluster {
     private final Environment environment;
     private final long logBytes;
     private final CompletableFuture<HedgerowException> failure = new CompletableFuture<>();
-    private @Nullable ClusterRecords records;
-    private @Nullable MemberRequests members;
-    private @Nullable MemberChecks checks;
+    private volatile MemberStart.@Nullable Member member;
 
     private Cluster(
             Path data,
@@ -116,122 +98,41 @@ public final class Cluster {
      * of the members. A new node, and one that was stopped for too long, first copies the store of
      * another one.
      *
-     * @throws HedgerowException WRONG_STATE if this node was removed from the cluster
+     * @throws HedgerowException WRONG_STATE if this node was removed from the cluster, CORRUPT if
+     *     it has lost entries or its log is damaged
      */
     public Store open(StoreOptions options) {
-        awaitRoom();
-        var download = new StoreDownload(data, settings, this::group, environment);
-        boolean copied = !folder.isCopied();
-        if (copied) {
-            download.fromAnyMember();
-        }
-        while (true) {
-            var events = new LogEvents();
-            var groups = new RatisGroups(group(settings.addresses()), environment, events);
-            RatisLog log = groups.system();
-            requireOnlyOne(log);
-            Store store = Stores.open(storeFolder(), environment, options, groups);
-            try {
-                var opened = new ClusterRecords(store, folder.secret(), new Ids(environment));
-                var requests =
-                        new MemberRequests(
-                                groups,
-                                opened,
-                                folder.secret(),
-                                settings.addresses().keySet(),
-                                environment.clock());
-                requests.serve(log.transport());
-                // the majority for which this node waits can need its copy first
-                new StoreCopies(
-                                store,
-                                data.resolve("scratch").resolve("images"),
-                                groups::holdLogs,
-                                environment)
-                        .serve(log.transport());
-                if (copied) {
-                    enter(requests);
-                }
-                if (awaitReady(store, requests, events)) {
-                    // open snapshots use the store, so only a new process can replace it
-                    var _ = events.outdated.thenRun(this::failAsOutdated);
-                    serve(log, store, opened, requests);
-                    var checked =
-                            new MemberChecks(
-                                    store, data, requests, environment.clock(), failure::complete);
-                    checked.start(environment.threads());
-                    checks = checked;
-                    return checked;
-                }
-            } catch (RuntimeException | Error e) {
-                store.close();
-                throw e;
-            }
-            store.close();
-            copied = download.from(events.outdated.join());
-        }
+        MemberStart.Member started =
+                new MemberStart(data, settings, environment, logBytes, failure).open(options);
+        ReplicaStatus.serve(
+                started.requests().groups(), started.records().store(), environment.clock());
+        member = started;
+        return started.store();
     }
 
-    /** Two processes with the same id could vote twice. */
-    private void requireOnlyOne(RatisLog log) {
-        if (MemberRequests.isRunning(log.transport(), self())) {
-            log.close();
+    /**
+     * Checks the settings of a start against what this member has stored.
+     *
+     * @param address {@code HOST:PORT}; port 0 stands for any port
+     * @throws HedgerowException INVALID_CONFIGURATION if they name another address or cluster
+     */
+    public void checkSettings(Optional<String> address, Optional<String> joinToken) {
+        String anyPort = ClusterSettings.host(settings.address()) + ":0";
+        if (address.filter(given -> !given.equals(settings.address()) && !given.equals(anyPort))
+                .isPresent()) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "%s runs already at %s, so %s is a copy of its data directory. A copy cannot be used: let a new node join with an empty directory"
-                            .formatted(self(), settings.address(), data));
+                    Failure.INVALID_CONFIGURATION,
+                    "The member in %s has the address %s, and cannot change it to %s. Start it without --cluster-address, or remove it and let a new node join"
+                            .formatted(data, settings.address(), address.get()));
         }
-    }
-
-    private Path storeFolder() {
-        return data.resolve("store");
-    }
-
-    private RaftGroupOptions group(Map<InstanceId, String> addresses) {
-        return new RaftGroupOptions(
-                folder.log(),
-                UUID.fromString(settings.cluster()),
-                settings.self(),
-                addresses,
-                settings.isFounder(),
-                certificate,
-                logBytes);
-    }
-
-    /** A node that ended because its disk was full continues by itself when there is room. */
-    private void awaitRoom() {
-        var report = environment.clock().deadline(Duration.ZERO);
-        while (MemberChecks.room(data) < ROOM_MIN) {
-            if (report.passed(environment.clock())) {
-                report = environment.clock().deadline(REPORT_EVERY);
-                LOG.log(
-                        Level.WARNING,
-                        "This node starts when {0} has {1} MB of free space",
-                        data,
-                        ROOM_MIN >> 20);
-            }
-            environment.clock().sleep(PAUSE);
-        }
-    }
-
-    private void failAsOutdated() {
-        failure.complete(
-                HedgerowException.of(
-                        Failure.UNAVAILABLE,
-                        "This node is further behind than the log of the cluster reaches, so its next start copies the store"));
-    }
-
-    /** What the log of this node has reported since it was opened. */
-    private final class LogEvents implements LogListener {
-        private final CompletableFuture<StoreDownload.Source> outdated = new CompletableFuture<>();
-
-        @Override
-        public void outdated(InstanceId leader, String address) {
-            outdated.complete(new StoreDownload.Source(leader.value(), address));
-        }
-
-        @Override
-        public void failed(HedgerowException reason) {
-            failure.complete(reason);
+        if (joinToken
+                .map(JoinToken::parse)
+                .filter(token -> !token.isOf(certificate.authority()))
+                .isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_CONFIGURATION,
+                    "The node in %s is a member of the cluster %s, and the join token is of another one; choose a new directory with --data"
+                            .formatted(data, id()));
         }
     }
 
@@ -243,67 +144,16 @@ public final class Cluster {
         var _ = failure.thenAccept(end);
     }
 
-    /** Waits for a leader. Returns false if the store is too old. */
-    private boolean awaitReady(Store store, MemberRequests requests, LogEvents events) {
-        var report = environment.clock().deadline(REPORT_EVERY);
-        while (!events.outdated.isDone()) {
-            if (failure.isDone()) {
-                throw failure.join();
-            }
-            try {
-                store.catchUp();
-                return true;
-            } catch (HedgerowException e) {
-                if (e.failure() != Failure.NOT_READY && e.failure() != Failure.UNAVAILABLE) {
-                    throw e;
-                }
-                if (report.passed(environment.clock())) {
-                    report = environment.clock().deadline(REPORT_EVERY);
-                    LOG.log(
-                            Level.WARNING,
-                            "This node waits for a majority of its cluster: {0}",
-                            e.getMessage());
-                }
-                if (!events.outdated.isDone()) {
-                    // it was removed, or an earlier process has ended before it was added
-                    enter(requests);
-                }
-            }
-            environment.clock().sleep(PAUSE);
-        }
-        return false;
-    }
-
-    /**
-     * Asks the leader to add this node, which changes nothing if it is a member. Without a leader,
-     * nothing happens, and the next attempt follows.
-     */
-    private void enter(MemberRequests requests) {
-        try {
-            var _ = requests.ask(RaftGroups.SYSTEM, Kind.ADD, settings.node(), settings.address());
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.NOT_READY && e.failure() != Failure.UNAVAILABLE) {
-                throw e;
-            }
-        }
-    }
-
-    private void serve(RatisLog log, Store store, ClusterRecords opened, MemberRequests requests) {
-        ReplicaChecksums.serve(store, log.transport());
-        ReplicaStatus.serve(requests.groups(), store);
-        records = opened;
-        members = requests;
-    }
-
     private ClusterRecords records() {
-        return opened(records);
+        return opened().records();
     }
 
     MemberRequests requests() {
-        return opened(members);
+        return opened().requests();
     }
 
-    private static <T> T opened(@Nullable T part) {
+    private MemberStart.Member opened() {
+        MemberStart.Member part = member;
         if (part == null) {
             throw HedgerowException.of(
                     Failure.NOT_READY, "The node is starting; try again in a moment");
@@ -321,7 +171,7 @@ public final class Cluster {
      * grows while this node reaches no leader, or does not follow the log. The call does not block.
      */
     public Duration lag() {
-        return opened(checks).lag();
+        return opened().store().lag();
     }
 
     /** What the logs of this node and its connections to other members have done. */
@@ -336,7 +186,20 @@ public final class Cluster {
 
     /** The Raft groups, in the order of their numbers. */
     public List<GroupStatus> groups() {
-        return GroupStatus.of(requests(), records().store());
+        return GroupStatus.of(requests(), records().store(), environment.clock());
+    }
+
+    /** How long old versions stay readable on all members. */
+    public Duration retention() {
+        return records().retention();
+    }
+
+    /**
+     * Changes {@link #retention}. A shorter one lets garbage collection delete history within
+     * minutes.
+     */
+    public void setRetention(Duration retention) {
+        records().setRetention(retention);
     }
 
     /** This node and the members that answer its heartbeats; empty unless it leads. */
@@ -358,12 +221,12 @@ public final class Cluster {
     public JoinAnswer admit(JoinRequest request) {
         var node = new InstanceId(request.node());
         List<ClusterMember> present = members();
-        for (ClusterMember member : present) {
-            if (member.node().equals(node.value()) || member.address().equals(request.address())) {
+        for (ClusterMember other : present) {
+            if (other.node().equals(node.value()) || other.address().equals(request.address())) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The cluster has a member %s at %s already"
-                                .formatted(member.node(), member.address()));
+                        "The cluster has a member %1$s at %2$s already. If it is lost, run 'hedgerow cluster remove %1$s' first"
+                                .formatted(other.node(), other.address()));
             }
         }
         records().useToken(request);
@@ -377,8 +240,7 @@ public final class Cluster {
         return new JoinAnswer(
                 settings.cluster(),
                 ClusterSetup.encode(authority.certificate()),
-                ClusterSetup.encode(
-                        authority.issue(node, host, key, environment.clock().instant())),
+                ClusterSetup.encode(authority.issue(node, host, key)),
                 voters);
     }
 
@@ -411,7 +273,7 @@ public final class Cluster {
                                 self(),
                                 all,
                                 keys.getPublic(),
-                                environment.clock().instant(),
+                                records().store().time(),
                                 CERTIFICATE_VALID);
         folder.write(new ServerCertificate(keys.getPrivate(), List.of(issued)));
     }
@@ -430,9 +292,9 @@ public final class Cluster {
      * the others first notice that it is silent.
      */
     public void stepDown() {
-        MemberRequests opened = members;
-        if (opened != null) {
-            opened.stepDown();
+        MemberStart.Member started = member;
+        if (started != null) {
+            started.requests().stepDown();
         }
     }
 
@@ -441,10 +303,10 @@ public final class Cluster {
      *
      * @param at the same for all members that are compared, from {@link #now}
      */
-    public Store.Checksum checksum(InstanceId member, CommitTimestamp at) {
-        return member.equals(self())
+    public Store.Checksum checksum(InstanceId node, CommitTimestamp at) {
+        return node.equals(self())
                 ? records().store().checksum(at)
-                : ReplicaChecksums.of(member, at, requests().log().transport());
+                : ReplicaChecksums.of(node, at, requests().log().transport());
     }
 
     /** A timestamp that every member can read. */

@@ -8,6 +8,7 @@ import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.SharedRetention;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -20,6 +21,10 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -54,11 +59,21 @@ final class ClusterRecords {
         return store;
     }
 
-    /** Stores the key of a new authority. A store from a backup can have that of another one. */
-    void write(CertificateAuthority authority) {
+    /**
+     * Stores the rows of a new cluster. A store from a backup can have those of another one.
+     *
+     * @param retention empty to keep that of the earlier cluster, or else to take it from the first
+     *     start
+     */
+    void found(CertificateAuthority authority, Optional<Duration> retention) {
         byte[] encrypted = encrypt(authority.key().getEncoded());
         var _ =
                 store.transact(tx -> {
+                    for (String kind : List.of(TOKEN, REMOVED)) {
+                        tx.stream(KeyRange.prefix(CLUSTER, Tuple.of(kind)))
+                                .forEach(row -> tx.delete(row.key()));
+                    }
+                    retention.ifPresent(days -> SharedRetention.write(tx, days));
                     tx.put(AUTHORITY, Tuple.of(encrypted));
                     return AUTHORITY;
                 });
@@ -107,7 +122,7 @@ final class ClusterRecords {
         return store.transact(tx -> {
             long now = store.time().toEpochMilli();
             for (Reader.Entry entry : tx.stream(KeyRange.prefix(CLUSTER, Tuple.of(TOKEN)))) {
-                if (entry.tuple().number(1) < now) {
+                if (entry.tuple().number(1) < store.expiryTime().toEpochMilli()) {
                     tx.delete(entry.key());
                 }
             }
@@ -170,6 +185,46 @@ final class ClusterRecords {
                 store.transact(tx -> {
                     tx.put(CLUSTER.key(REMOVED, node.value()), Tuple.of(true));
                     return node;
+                });
+    }
+
+    /** The range that changes with {@link #removedHere}. */
+    static KeyRange removals() {
+        return KeyRange.prefix(CLUSTER, Tuple.of(REMOVED));
+    }
+
+    /** The removed nodes, as far as this replica has applied them. */
+    Set<InstanceId> removedHere() {
+        try (var here = store.snapshot(store.lastCommitted())) {
+            var removed = new HashSet<InstanceId>();
+            here.stream(removals())
+                    .forEach(row -> removed.add(new InstanceId(row.key().tuple().string(1))));
+            return removed;
+        }
+    }
+
+    /** As far as this replica has applied it, after {@link #retentionOr}. */
+    Duration retention() {
+        try (var here = store.snapshot(store.lastCommitted())) {
+            return SharedRetention.read(here).orElseThrow();
+        }
+    }
+
+    /** The retention of the cluster. If it has none yet, it gets this one. */
+    Duration retentionOr(Duration first) {
+        return store.transact(tx ->
+                SharedRetention.read(tx)
+                        .orElseGet(() -> {
+                            SharedRetention.write(tx, first);
+                            return first;
+                        }));
+    }
+
+    void setRetention(Duration retention) {
+        var _ =
+                store.transact(tx -> {
+                    SharedRetention.write(tx, retention);
+                    return retention;
                 });
     }
 

@@ -1,8 +1,11 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.RaftGroupOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * What a node knows about its cluster while it is stopped.
@@ -30,6 +33,22 @@ record ClusterSettings(
 
     InstanceId self() {
         return new InstanceId(node);
+    }
+
+    /** The options of the system group. */
+    RaftGroupOptions group(
+            ClusterFolder folder,
+            Map<InstanceId, String> addresses,
+            NodeCertificate certificate,
+            long logBytes) {
+        return new RaftGroupOptions(
+                folder.log(),
+                UUID.fromString(cluster),
+                self(),
+                addresses,
+                isFounder,
+                certificate,
+                logBytes);
     }
 
     /** The addresses of all known nodes, with this one. */

@@ -10,10 +10,10 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.NodeCertificate;
-import dev.hedgerow.raft.RaftGroupOptions;
-import dev.hedgerow.raft.RatisLog;
+import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,9 +25,9 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
 
@@ -55,6 +55,7 @@ public final class ClusterSetup {
         this.data = data;
         this.node = node;
         this.address = withPort(address);
+        requireLocal(this.address);
         this.environment = environment;
     }
 
@@ -87,12 +88,33 @@ public final class ClusterSetup {
                 "'%s' is not an address of this node: expected HOST:PORT".formatted(address));
     }
 
+    /**
+     * A member keeps its address, so one that it cannot listen on is rejected before it is stored.
+     */
+    private static void requireLocal(String address) {
+        String problem = "it stands for all addresses";
+        try {
+            InetAddress host = InetAddress.getByName(ClusterSettings.host(address));
+            if (!host.isAnyLocalAddress()) {
+                new ServerSocket(0, 1, host).close();
+                return;
+            }
+        } catch (IOException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_CONFIGURATION,
+                "Other nodes cannot reach this one at %s (%s): repeat the command with a name or address of this machine in --cluster-address"
+                        .formatted(address, problem));
+    }
+
     /** The address with its port. */
     public String address() {
         return address;
     }
 
-    private void requireNoMember() {
+    /** Fails with ALREADY_EXISTS if the node of a data folder is a member of a cluster. */
+    public static void requireNoMember(Path data) {
         if (isMember(data)) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
@@ -105,23 +127,25 @@ public final class ClusterSetup {
      * cluster.
      *
      * @param store of this node, which must be closed before {@link Cluster#open}
+     * @param retention of the cluster; empty to keep that of a restored cluster, or else to take it
+     *     from the options of the first start
      */
-    public void found(Store store) {
-        requireNoMember();
+    public void found(Store store, Optional<Duration> retention) {
+        requireNoMember(data);
         var folder = new ClusterFolder(data);
         var cluster = new UUID(environment.random().nextLong(), environment.random().nextLong());
-        Instant now = environment.clock().instant();
-        var authority = CertificateAuthority.create(cluster.toString(), now);
+
+        var authority = CertificateAuthority.create(cluster.toString());
         KeyPair keys = CertificateAuthority.keys();
         var certificate =
                 new NodeCertificate(
                         keys.getPrivate(),
-                        authority.issue(node, ClusterSettings.host(address), keys.getPublic(), now),
+                        authority.issue(node, ClusterSettings.host(address), keys.getPublic()),
                         authority.certificate());
         var secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         // this write also ends what the store may know about the log of an earlier cluster
-        new ClusterRecords(store, secret, new Ids(environment)).write(authority);
+        new ClusterRecords(store, secret, new Ids(environment)).found(authority, retention);
         folder.setCopied(true);
         folder.write(
                 new ClusterSettings(cluster.toString(), node.value(), address, Map.of(), true),
@@ -135,10 +159,11 @@ public final class ClusterSetup {
      * @param member the URL of the other node
      * @param joinToken created by {@link Cluster#createToken}
      * @throws HedgerowException UNAUTHENTICATED if the token is expired or used, UNAVAILABLE if the
-     *     other node does not answer
+     *     other node does not answer, INVALID_CONFIGURATION if the members cannot reach this node.
+     *     After a failure this node is no member, and can repeat the call with the same token.
      */
     public void join(URI member, String joinToken) {
-        requireNoMember();
+        requireNoMember(data);
         JoinToken token = JoinToken.parse(joinToken);
         KeyPair keys = CertificateAuthority.keys();
         Base64.Encoder base64 = Base64.getEncoder();
@@ -178,26 +203,25 @@ public final class ClusterSetup {
         folder.write(settings, certificate, secret(folder, settings, certificate));
     }
 
-    /** The members give it to nodes with a certificate only. */
+    /** The members give it to nodes with a certificate only. They must also reach this node. */
     private byte[] secret(
             ClusterFolder folder, ClusterSettings settings, NodeCertificate certificate) {
-        try (var log =
-                new RatisLog(
-                        new RaftGroupOptions(
-                                folder.log(),
-                                UUID.fromString(settings.cluster()),
-                                node,
-                                settings.addresses(),
-                                false,
-                                certificate,
-                                0),
+        var groups =
+                new RatisGroups(
+                        settings.group(folder, settings.addresses(), certificate, 0),
                         environment,
-                        LogListener.NONE)) {
+                        LogListener.NONE);
+        try (var log = groups.system()) {
+            groups.listen();
             var failure = HedgerowException.of(Failure.UNAVAILABLE, "No member is known");
             for (String member : settings.members().keySet()) {
                 try {
+                    groups.requireReachableFrom(new InstanceId(member));
                     return MemberRequests.secret(log.transport(), new InstanceId(member));
                 } catch (HedgerowException e) {
+                    if (e.failure() == Failure.INVALID_CONFIGURATION) {
+                        throw e;
+                    }
                     failure = e;
                 }
             }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.LogStatus;
 import dev.hedgerow.raft.RatisGroups;
@@ -21,10 +22,15 @@ public record GroupStatus(int group, long term, long committed, List<Replica> re
      *
      * @param applied the index of the newest entry that it has applied
      * @param bytes the approximate size of the member's storage, which all groups share
+     * @param clockOffsetMillis how far the member's wall clock is ahead of the cluster's time
      */
-    public record Replica(ClusterMember member, Optional<Long> applied, Optional<Long> bytes) {}
+    public record Replica(
+            ClusterMember member,
+            Optional<Long> applied,
+            Optional<Long> bytes,
+            Optional<Long> clockOffsetMillis) {}
 
-    static List<GroupStatus> of(MemberRequests requests, Store store) {
+    static List<GroupStatus> of(MemberRequests requests, Store store, Clock clock) {
         RatisGroups groups = requests.groups();
         List<LogStatus> logs =
                 IntStream.range(0, groups.count())
@@ -39,13 +45,14 @@ public record GroupStatus(int group, long term, long committed, List<Replica> re
                 Optional<ReplicaStatus> answer =
                         answers.computeIfAbsent(
                                         new InstanceId(member.node()),
-                                        node -> ReplicaStatus.of(node, groups, store))
+                                        node -> ReplicaStatus.of(node, groups, store, clock))
                                 .filter(status -> group < status.applied().size());
                 replicas.add(
                         new Replica(
                                 member,
                                 answer.map(status -> status.applied().get(group)),
-                                answer.map(ReplicaStatus::bytes)));
+                                answer.map(ReplicaStatus::bytes),
+                                answer.map(ReplicaStatus::clockOffsetMillis)));
             }
             all.add(new GroupStatus(group, log.term(), log.committed(), replicas));
         }

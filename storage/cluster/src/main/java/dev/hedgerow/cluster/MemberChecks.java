@@ -12,6 +12,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,7 @@ final class MemberChecks extends ForwardingStore {
     private final Clock clock;
     private final Consumer<HedgerowException> failed;
     private final ReplicaLag lag;
+    private final RemovedNodes removed;
     private volatile boolean isClosed;
 
     /**
@@ -45,11 +47,13 @@ final class MemberChecks extends ForwardingStore {
             Store store,
             Path data,
             MemberRequests members,
+            RemovedNodes removed,
             Clock clock,
             Consumer<HedgerowException> failed) {
         super(store);
         this.data = data;
         this.members = members;
+        this.removed = removed;
         this.clock = clock;
         this.failed = failed;
         lag = new ReplicaLag(store, clock);
@@ -121,8 +125,14 @@ final class MemberChecks extends ForwardingStore {
     }
 
     @Override
+    public Optional<HedgerowException> writeFailure() {
+        return members.groups().stall().or(super::writeFailure);
+    }
+
+    @Override
     public void close() {
         isClosed = true;
+        removed.close();
         super.close();
     }
 }

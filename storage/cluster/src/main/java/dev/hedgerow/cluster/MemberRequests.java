@@ -122,6 +122,10 @@ final class MemberRequests {
                 throw HedgerowException.of(
                         Failure.DISK_FULL, "The disk of %s is full".formatted(self));
             }
+            Optional<HedgerowException> stall = groups.stall();
+            if (stall.isPresent()) {
+                throw stall.get();
+            }
             return new byte[0];
         }
         GroupMembers members = groups.log(request.group()).members();

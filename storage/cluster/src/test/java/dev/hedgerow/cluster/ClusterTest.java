@@ -1,13 +1,10 @@
 package dev.hedgerow.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -23,118 +20,23 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
-import dev.hedgerow.store.Subspace;
-import dev.hedgerow.store.Tuple;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes in one process that found and join a cluster. The REST server is a small one. */
+/** Nodes in one process that found and join a cluster. */
 @SystemTier
-class ClusterTest {
-    private static final Subspace ROWS = new Subspace(100, "rows");
-    private static final String LOCAL = "127.0.0.1:0";
-
-    private final Environment environment = Environment.system();
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    @TempDir private Path folder;
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
-    }
-
-    /** A running node with the part of REST that others join through. */
-    private record Member(Cluster cluster, Store store, URI url) {}
-
-    private Member start(Path data) throws IOException {
-        return start(data, StoreOptions.DEFAULT, 0);
-    }
-
-    private Member start(Path data, StoreOptions options, long logBytes) throws IOException {
-        Cluster cluster = Cluster.of(data, environment, logBytes).orElseThrow();
-        Store store = cluster.open(options);
-        open.push(store);
-        HttpServer http =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        // as if the cluster had no leader at first
-        var isElecting = new AtomicBoolean(true);
-        http.createContext(
-                "/v1/cluster/join",
-                exchange -> {
-                    byte[] answer;
-                    int status = 200;
-                    try {
-                        byte[] body = exchange.getRequestBody().readAllBytes();
-                        answer = Json.write(cluster.admit(Json.read(body, JoinRequest.class)));
-                    } catch (HedgerowException e) {
-                        status = 401;
-                        answer = Json.write(Map.of("detail", String.valueOf(e.getMessage())));
-                    }
-                    if (isElecting.getAndSet(false)) {
-                        status = 503;
-                    }
-                    exchange.sendResponseHeaders(status, answer.length);
-                    exchange.getResponseBody().write(answer);
-                    exchange.close();
-                });
-        http.start();
-        open.push(() -> http.stop(0));
-        return new Member(
-                cluster, store, URI.create("http://127.0.0.1:" + http.getAddress().getPort()));
-    }
-
-    private ClusterSetup setup(Path data) {
-        return new ClusterSetup(data, new Ids(environment).instance(), LOCAL, environment);
-    }
-
-    private void found(Path data) {
-        try (Store alone = Stores.open(data.resolve("store"), environment)) {
-            setup(data).found(alone);
-        }
-    }
-
-    private static void write(Store store, long... numbers) {
-        store.transact(tx -> {
-            LongStream.of(numbers).forEach(number -> tx.put(ROWS.key(number), Tuple.of(number)));
-            return numbers;
-        });
-    }
-
-    private static boolean has(Store store, long number) {
-        try (var now = store.snapshot()) {
-            return now.get(ROWS.key(number)).isPresent();
-        }
-    }
-
-    private static void assertFailure(ThrowingCallable call, Failure failure, String text) {
-        assertThatThrownBy(call)
-                .hasMessageContaining(text)
-                .isInstanceOfSatisfying(
-                        HedgerowException.class, e -> assertThat(e.failure()).isEqualTo(failure));
-    }
-
+class ClusterTest extends ClusterFixture {
     @Test
     void nodeWithDataBecomesAClusterThatOthersJoinWithTokens() throws IOException {
         Path first = folder.resolve("first");
@@ -174,19 +76,6 @@ class ClusterTest {
         assertThat(has(founder.store(), 3)).isTrue();
     }
 
-    private Member join(Member member, String name) throws IOException {
-        setup(folder.resolve(name)).join(member.url(), member.cluster().createToken());
-        return start(folder.resolve(name));
-    }
-
-    /** Founds a cluster whose group 1 has the rows from 100. */
-    private Member foundWithTwoGroups() throws IOException {
-        found(folder.resolve("first"));
-        Member founder = start(folder.resolve("first"));
-        founder.store().move(List.of(new KeyRange(ROWS.key(100), ROWS.key(200))), 1);
-        return founder;
-    }
-
     @Test
     void membersJoinAndLeaveAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
@@ -215,7 +104,9 @@ class ClusterTest {
         write(third.store(), 101);
         third.store().close();
         assertFailure(
-                () -> found(folder.resolve("third")), Failure.WRONG_STATE, "several Raft groups");
+                () -> found(folder.resolve("third")),
+                Failure.WRONG_STATE,
+                "store of a cluster member");
 
         Member alone = start(folder.resolve("third"));
         assertThat(has(alone.store(), 100) && has(alone.store(), 101)).isTrue();
@@ -547,7 +438,7 @@ class ClusterTest {
             assertFailure(
                     () -> cluster.open(StoreOptions.DEFAULT),
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot listen on port " + port);
+                    "Cannot listen on " + address);
         }
         assertThat(start(first).cluster().members()).hasSize(1);
     }

@@ -28,7 +28,7 @@ final class ServerCertificateTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
     private static final InstanceId NODE = new InstanceId("in_" + "0".repeat(26));
 
-    private final CertificateAuthority authority = CertificateAuthority.create("test", NOW);
+    private final CertificateAuthority authority = CertificateAuthority.create("test");
     @TempDir private Path folder;
 
     private X509Certificate issued(KeyPair keys, Duration valid) {

@@ -6,13 +6,16 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Threads;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every method has the term as a parameter, so a request that began in an earlier leadership of
  * this node is rejected.
+ *
+ * <p>The answers also carry the wall clocks of the voters. Their {@link ClockRange} is reported
+ * before the lease becomes valid, so a leader never serves with only its own clock.
  */
 public final class LeaderLease {
     /** The length of the lease after the ping. */
@@ -47,8 +53,12 @@ public final class LeaderLease {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final String SERVICE = "lease";
 
+    /** How long the last reading of a silent node's wall clock counts. */
+    private static final Duration READING_VALID = Duration.ofSeconds(5);
+
     private final Supplier<Membership> membership;
     private final PeerTransport transport;
+    private final Consumer<ClockRange> clocks;
     private final Clock clock;
     private final Threads threads;
     private final long incarnation;
@@ -64,9 +74,15 @@ public final class LeaderLease {
      * Answers the pings of other leaders from now on.
      *
      * @param membership what this node knows about the group now; must not call this lease
+     * @param clocks receives what the wall clocks of a majority say now, while this node leads
+     * @param environment with the wall clock of this machine
      */
     public LeaderLease(
-            Supplier<Membership> membership, PeerTransport transport, Environment environment) {
+            Supplier<Membership> membership,
+            PeerTransport transport,
+            Consumer<ClockRange> clocks,
+            Environment environment) {
+        this.clocks = clocks;
         this.membership = membership;
         this.transport = transport;
         clock = environment.clock();
@@ -75,7 +91,9 @@ public final class LeaderLease {
         transport.serve(
                 SERVICE,
                 (_, request) ->
-                        PingMessage.read(request).withTerm(membership.get().term()).bytes());
+                        PingMessage.read(request)
+                                .answer(membership.get().term(), clock.millis())
+                                .bytes());
     }
 
     /** Starts the wait of the new leader. {@link StateMachine} has a similar method. */
@@ -193,6 +211,9 @@ public final class LeaderLease {
         /** When the newest ping was sent that a node has answered. */
         private final Map<InstanceId, Long> answered = new HashMap<>();
 
+        /** The wall clock in that answer, extrapolated back to the start. */
+        private final Map<InstanceId, ClockRange> readings = new HashMap<>();
+
         private final long ready;
         private volatile long end;
 
@@ -223,7 +244,7 @@ public final class LeaderLease {
                 // the leader's own answer is its term after it has read the clock
                 Membership group = membership.get();
                 if (group.term() == term) {
-                    answered(group.self(), sent);
+                    answered(group.self(), sent, clock.millis());
                 }
                 var peers = new TreeSet<InstanceId>();
                 group.voters().forEach(peers::addAll);
@@ -236,7 +257,7 @@ public final class LeaderLease {
         }
 
         private void ping(InstanceId peer, long sent) {
-            byte[] request = new PingMessage(incarnation, term, sent).bytes();
+            byte[] request = new PingMessage(incarnation, term, sent, clock.millis()).bytes();
             PingMessage answer;
             try {
                 answer = PingMessage.read(transport.request(peer, SERVICE, request, DURATION));
@@ -245,21 +266,50 @@ public final class LeaderLease {
                 return;
             }
             if (answer.incarnation() == incarnation && answer.term() == term) {
-                answered(peer, answer.sent());
+                answered(peer, answer.sent(), answer.wallMillis());
             }
         }
 
-        private void answered(InstanceId node, long sent) {
+        private void answered(InstanceId node, long sent, long wallMillis) {
             lock.lock();
             try {
-                answered.merge(node, sent, Math::max);
+                if (answered.merge(node, sent, Math::max) == sent) {
+                    Instant wall = Instant.ofEpochMilli(wallMillis);
+                    readings.put(
+                            node,
+                            new ClockRange(
+                                    wall.minusNanos(now()), wall.plusMillis(1).minusNanos(sent)));
+                }
                 // the configuration in force after every ping that counts was sent
                 List<Set<InstanceId>> voters = membership.get().voters();
+                reportClocks(voters);
                 long base = voters.stream().mapToLong(this::base).min().orElse(NEVER);
                 end = Math.max(end, base + DURATION.toNanos());
             } finally {
                 lock.unlock();
             }
+        }
+
+        private void reportClocks(List<Set<InstanceId>> voters) {
+            long now = now();
+            List<ClockRange> ranges =
+                    voters.stream().flatMap(nodes -> clocksOf(nodes, now).stream()).toList();
+            if (current == this && ranges.size() == voters.size()) {
+                ranges.stream()
+                        .reduce(ClockRange::span)
+                        .map(range -> range.plusNanos(now))
+                        .ifPresent(clocks);
+            }
+        }
+
+        private Optional<ClockRange> clocksOf(Set<InstanceId> nodes, long now) {
+            long oldest = now - READING_VALID.toNanos();
+            return ClockRange.ofMajority(
+                    nodes.stream()
+                            .filter(node -> answered.getOrDefault(node, Long.MIN_VALUE) >= oldest)
+                            .map(readings::get)
+                            .toList(),
+                    nodes.size());
         }
 
         /** When the newest ping was sent that a majority of these nodes has answered. */

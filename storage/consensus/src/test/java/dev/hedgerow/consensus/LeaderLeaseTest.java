@@ -143,7 +143,7 @@ final class LeaderLeaseTest {
         playLeader(group -> {
             // the peers are silent, but answers to the first process arrive again
             group.repeated = group.lastAnswer;
-            var restarted = new LeaderLease(group::membership, group, group.environment());
+            var restarted = new LeaderLease(group::membership, group, _ -> {}, group.environment());
             restarted.startLeading(TERM, 0);
             group.sleepUntil(2700);
             assertThat(restarted.isReady(TERM)).isTrue();
@@ -160,8 +160,10 @@ final class LeaderLeaseTest {
             group.terms.put(group.node(0), TERM + 4);
             var answer =
                     requireNonNull(group.handler)
-                            .answer(group.node(1), new PingMessage(1, TERM, 3).bytes());
-            assertThat(PingMessage.read(answer)).isEqualTo(new PingMessage(1, TERM + 4, 3));
+                            .answer(group.node(1), new PingMessage(1, TERM, 3, 0).bytes());
+            assertThat(PingMessage.read(answer))
+                    .isEqualTo(
+                            new PingMessage(1, TERM + 4, 3, group.environment().clock().millis()));
         });
     }
 

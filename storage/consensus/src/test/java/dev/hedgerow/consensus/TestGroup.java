@@ -44,7 +44,7 @@ final class TestGroup implements PeerTransport {
             terms.put(nodes.getLast(), 7L);
         }
         voters = List.of(Set.copyOf(nodes.subList(0, 3)));
-        lease = new LeaderLease(this::membership, this, environment);
+        lease = new LeaderLease(this::membership, this, _ -> {}, environment);
     }
 
     Environment environment() {
@@ -92,7 +92,7 @@ final class TestGroup implements PeerTransport {
             environment.clock().sleep(timeout);
             throw HedgerowException.of(Failure.UNAVAILABLE);
         }
-        var answer = PingMessage.read(request).withTerm(term(node)).bytes();
+        var answer = PingMessage.read(request).answer(term(node), 0).bytes();
         environment.clock().sleep(answerDelay);
         lastAnswer = answer;
         return repeated == null ? answer : repeated;

@@ -41,25 +41,31 @@ import org.wildfly.security.x500.cert.X509CertificateBuilder;
 public record CertificateAuthority(PrivateKey key, X509Certificate certificate) {
     private static final String CURVE = "secp256r1";
     private static final String SIGNATURE = "SHA256withECDSA";
-    private static final int YEARS = 10;
+
     private static final int SERIAL_BITS = 128;
     private static final int KEY_ID_BYTES = 20;
 
     /** The purpose of a server's certificate, as RFC 5280 names it. */
     private static final String SERVER_AUTHENTICATION = "1.3.6.1.5.5.7.3.1";
 
-    /** Clocks of nodes can be behind the one that issues a certificate. */
+    /**
+     * Certificates between nodes do not depend on clocks: they are not renewed, and a wrong clock
+     * must not lock a member out. RFC 5280, section 4.1.2.5, reserves this end for "no expiration
+     * date".
+     */
+    private static final ZonedDateTime NO_END = ZonedDateTime.parse("9999-12-31T23:59:59Z");
+
+    /** Clocks of clients can be behind the one that issues a certificate. */
     private static final int CLOCK_DAYS = 1;
 
     /** Creates the authority of a new cluster. */
-    public static CertificateAuthority create(String cluster, Instant now) {
+    public static CertificateAuthority create(String cluster) {
         KeyPair keys = keys();
         var name = new X500Principal("CN=Hedgerow cluster " + cluster);
         return new CertificateAuthority(
                 keys.getPrivate(),
                 build(
-                        certificate(name, keys.getPublic(), now)
-                                .setNotValidAfter(years(now))
+                        certificate(name, keys.getPublic())
                                 .setIssuerDn(name)
                                 .setSigningKey(keys.getPrivate())
                                 .addExtension(new BasicConstraintsExtension(true, true, 0))
@@ -86,8 +92,8 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
      *
      * @param host the name or address at which other nodes reach it
      */
-    public X509Certificate issue(InstanceId node, String host, PublicKey nodeKey, Instant now) {
-        return build(ofNode(node, List.of(host), nodeKey, now).setNotValidAfter(years(now)));
+    public X509Certificate issue(InstanceId node, String host, PublicKey nodeKey) {
+        return build(ofNode(node, List.of(host), nodeKey));
     }
 
     /**
@@ -102,7 +108,8 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
             Instant now,
             Duration valid) {
         return build(
-                ofNode(node, names, nodeKey, now)
+                ofNode(node, names, nodeKey)
+                        .setNotValidBefore(now.atZone(ZoneOffset.UTC).minusDays(CLOCK_DAYS))
                         .setNotValidAfter(now.plus(valid).atZone(ZoneOffset.UTC))
                         .addExtension(
                                 new ExtendedKeyUsageExtension(
@@ -110,9 +117,9 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     }
 
     private X509CertificateBuilder ofNode(
-            InstanceId node, Collection<String> names, PublicKey nodeKey, Instant now) {
+            InstanceId node, Collection<String> names, PublicKey nodeKey) {
         List<GeneralName> hosts = names.stream().map(CertificateAuthority::name).toList();
-        return certificate(new X500Principal("CN=" + node), nodeKey, now)
+        return certificate(new X500Principal("CN=" + node), nodeKey)
                 .setIssuerDn(certificate.getSubjectX500Principal())
                 .setSigningKey(key)
                 .addExtension(new SubjectAlternativeNamesExtension(false, hosts))
@@ -132,10 +139,6 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
         }
     }
 
-    private static ZonedDateTime years(Instant now) {
-        return now.atZone(ZoneOffset.UTC).plusYears(YEARS);
-    }
-
     private static GeneralName name(String host) {
         try {
             return new GeneralName.IPAddress(InetAddress.ofLiteral(host).getAddress());
@@ -144,14 +147,14 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
         }
     }
 
-    private static X509CertificateBuilder certificate(
-            X500Principal subject, PublicKey key, Instant now) {
+    private static X509CertificateBuilder certificate(X500Principal subject, PublicKey key) {
         return new X509CertificateBuilder()
                 .setVersion(3)
                 .setSerialNumber(new BigInteger(SERIAL_BITS, new SecureRandom()))
                 .setSubjectDn(subject)
                 .setPublicKey(key)
-                .setNotValidBefore(now.atZone(ZoneOffset.UTC).minusDays(CLOCK_DAYS))
+                .setNotValidBefore(Instant.EPOCH.atZone(ZoneOffset.UTC))
+                .setNotValidAfter(NO_END)
                 .setSignatureAlgorithmName(SIGNATURE);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.raft;
 
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import java.io.IOException;
@@ -37,14 +38,23 @@ record ConfigurationFile(Path groupFolder) {
     }
 
     /** The voters and learners; empty if there is no file. */
-    List<RaftPeer> members() throws IOException {
-        RaftConfigurationProto members = LogEntryProto.parseFrom(read()).getConfigurationEntry();
+    List<RaftPeer> members() {
+        RaftConfigurationProto members = stored().getConfigurationEntry();
         return Stream.concat(
                         members.getPeersList().stream()
                                 .map(peer -> member(peer, RaftPeerRole.FOLLOWER)),
                         members.getListenersList().stream()
                                 .map(peer -> member(peer, RaftPeerRole.LISTENER)))
                 .toList();
+    }
+
+    private LogEntryProto stored() {
+        try {
+            return LogEntryProto.parseFrom(read());
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.CORRUPT, "%s is damaged. %s".formatted(file(), CommitMark.REMEDY));
+        }
     }
 
     private static RaftPeer member(RaftPeerProto peer, RaftPeerRole role) {
@@ -59,7 +69,7 @@ record ConfigurationFile(Path groupFolder) {
         try {
             var entry = LogEntryProto.parseFrom(content);
             if (!contains(entry.getConfigurationEntry(), self)
-                    || entry.getIndex() <= LogEntryProto.parseFrom(read()).getIndex()) {
+                    || entry.getIndex() <= stored().getIndex()) {
                 return;
             }
             if (!Files.isDirectory(groupFolder)) {

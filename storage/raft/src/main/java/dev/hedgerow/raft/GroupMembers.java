@@ -262,7 +262,8 @@ public final class GroupMembers {
         return true;
     }
 
-    private long committed(InstanceId node) {
+    /** The newest commit index that a node has reported, or -1. */
+    long committed(InstanceId node) {
         return log.division().getCommitInfos().stream()
                 .filter(each -> each.getServer().getId().toStringUtf8().equals(node.value()))
                 .mapToLong(CommitInfoProto::getCommitIndex)

@@ -1,11 +1,9 @@
 package dev.hedgerow.raft;
 
 import dev.hedgerow.consensus.RaftGroups;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -22,32 +20,25 @@ import org.apache.ratis.protocol.RaftPeer;
 public record LogFolders(RaftGroupOptions options) {
     /** The index of the oldest entry in the log of a group; empty without a log. */
     public OptionalLong firstIndex(int group) {
-        return LogSegments.firstIndexIn(storage(group).resolve("current"));
+        return LogSegments.firstIndexIn(segments(group));
     }
 
     /**
      * The newest members of the cluster that this node has stored, with their addresses.
      *
-     * @throws HedgerowException INPUT_OUTPUT
+     * @throws HedgerowException INPUT_OUTPUT or CORRUPT
      */
     public Map<InstanceId, String> members() {
         var members = new LinkedHashMap<InstanceId, String>();
-        try {
-            for (RaftPeer peer : configuration(RaftGroups.SYSTEM).members()) {
-                members.put(new InstanceId(peer.getId().toString()), peer.getAddress());
-            }
-        } catch (IOException e) {
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.INPUT_OUTPUT,
-                    "The members in %s could not be read".formatted(options.folder()));
+        for (RaftPeer peer : configuration(RaftGroups.SYSTEM).members()) {
+            members.put(new InstanceId(peer.getId().toString()), peer.getAddress());
         }
         return members;
     }
 
     /** The size of the files of a group. Files that are deleted meanwhile count as empty. */
     long bytes(int group) {
-        File[] files = storage(group).resolve("current").toFile().listFiles();
+        File[] files = segments(group).toFile().listFiles();
         return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 
@@ -65,6 +56,10 @@ public record LogFolders(RaftGroupOptions options) {
 
     ConfigurationFile configuration(int group) {
         return new ConfigurationFile(storage(group));
+    }
+
+    Path segments(int group) {
+        return storage(group).resolve("current");
     }
 
     private Path storage(int group) {

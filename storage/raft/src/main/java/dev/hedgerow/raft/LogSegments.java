@@ -1,16 +1,22 @@
 package dev.hedgerow.raft;
 
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -66,14 +72,62 @@ final class LogSegments {
 
     /** The index of the oldest entry; empty if the folder has no segment or does not exist. */
     static OptionalLong firstIndexIn(Path folder) {
+        return segmentsIn(folder).stream().mapToLong(LogSegments::firstIndex).min();
+    }
+
+    /** The index of the newest entry, or -1. */
+    static long lastIndexIn(Path folder) {
+        for (LogSegmentPath segment : segmentsIn(folder).reversed()) {
+            List<TermIndex> entries = entries(segment);
+            if (!entries.isEmpty()) {
+                return entries.getLast().getIndex();
+            }
+        }
+        return RaftLog.INVALID_LOG_INDEX;
+    }
+
+    /** Fails with CORRUPT if entries between the store and the log are missing. */
+    static void requireContinues(Path folder, long applied) {
+        long first = firstIndexIn(folder).orElse(0);
+        if (first > applied + 1) {
+            throw CommitMark.corrupt(
+                    "The store has the entries up to %d, and the log in %s begins at %d: files of one of them are missing or old"
+                            .formatted(applied, folder, first));
+        }
+    }
+
+    /**
+     * Reads all entries in order.
+     *
+     * @throws HedgerowException CORRUPT with the name of a damaged file, or of the file after a gap
+     */
+    static void readAll(Path folder, Consumer<LogEntryProto> visitor) {
+        var next = new AtomicLong(firstIndexIn(folder).orElse(0));
+        for (LogSegmentPath segment : segmentsIn(folder)) {
+            if (firstIndex(segment) != next.get()) {
+                throw CommitMark.corrupt(
+                        "The Raft log lacks the entries from %d, before %s"
+                                .formatted(next.get(), segment.getPath()));
+            }
+            read(
+                    segment,
+                    entry -> {
+                        next.incrementAndGet();
+                        visitor.accept(entry);
+                    });
+        }
+    }
+
+    /** The segments in the order of their entries; empty if the folder does not exist. */
+    private static List<LogSegmentPath> segmentsIn(Path folder) {
         if (!Files.isDirectory(folder)) {
-            return OptionalLong.empty();
+            return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(LogSegmentPath::matchLogSegment)
                     .filter(Objects::nonNull)
-                    .mapToLong(LogSegments::firstIndex)
-                    .min();
+                    .sorted(Comparator.comparingLong(LogSegments::firstIndex))
+                    .toList();
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "%s could not be read".formatted(folder));
         }
@@ -85,15 +139,27 @@ final class LogSegments {
         return Long.parseLong(name.substring(name.lastIndexOf('_') + 1).split("-", 2)[0]);
     }
 
-    private static List<TermIndex> entries(LogSegmentPath segment) throws IOException {
+    private static List<TermIndex> entries(LogSegmentPath segment) {
         var entries = new ArrayList<TermIndex>();
-        LogSegment.readSegmentFile(
-                segment.getPath().toFile(),
-                segment.getStartEnd(),
-                RatisSettings.APPEND_MAX,
-                CorruptionPolicy.EXCEPTION,
-                null,
-                entry -> entries.add(TermIndex.valueOf(entry)));
+        read(segment, entry -> entries.add(TermIndex.valueOf(entry)));
         return entries;
+    }
+
+    private static void read(LogSegmentPath segment, Consumer<LogEntryProto> visitor) {
+        try {
+            LogSegment.readSegmentFile(
+                    segment.getPath().toFile(),
+                    segment.getStartEnd(),
+                    RatisSettings.APPEND_MAX,
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    visitor);
+        } catch (IOException | IllegalStateException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CORRUPT,
+                    "The Raft log file %s is damaged (%s). %s"
+                            .formatted(segment.getPath(), e.getMessage(), CommitMark.REMEDY));
+        }
     }
 }

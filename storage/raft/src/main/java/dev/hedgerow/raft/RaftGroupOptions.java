@@ -32,9 +32,14 @@ public record RaftGroupOptions(
         }
     }
 
-    /** The port on which this node listens. */
+    /** The address on which this node listens. */
+    public String address() {
+        return String.valueOf(addresses.get(self));
+    }
+
+    /** The port of that address. */
     public int port() {
-        String address = String.valueOf(addresses.get(self));
+        String address = address();
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 }

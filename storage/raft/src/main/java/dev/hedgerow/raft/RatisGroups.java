@@ -6,15 +6,21 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.Task;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * The Raft groups of a node. Each has a server of Ratis and a folder, and all share the
@@ -26,6 +32,12 @@ public final class RatisGroups implements RaftGroups {
 
     private static final String CONFIGURATION = "raft-configuration";
     private static final String HOLD = "raft-hold";
+    private static final String PROGRESS = "raft-progress";
+    private static final String PROBE = "raft-probe";
+
+    /** Includes the first TLS handshake of a process. */
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftGroupOptions options;
@@ -52,6 +64,105 @@ public final class RatisGroups implements RaftGroups {
                             system().hold(Duration.ofMillis(ByteBuffer.wrap(request).getLong()));
                             return new byte[0];
                         });
+        transport().serve(PROGRESS, (from, _) -> progressOf(from));
+        transport()
+                .serve(
+                        PROBE,
+                        (from, address) -> {
+                            system().connections()
+                                    .probe(from, new String(address, StandardCharsets.UTF_8));
+                            return new byte[0];
+                        });
+    }
+
+    /** For each group, the newest commit index that a member has reported. */
+    private byte[] progressOf(InstanceId member) {
+        int count = count();
+        var answer = ByteBuffer.allocate(count * Long.BYTES);
+        for (int group = 0; group < count; group++) {
+            answer.putLong(log(group).members().committed(member));
+        }
+        return answer.array();
+    }
+
+    /**
+     * Asks the running members how far this node had come. A log that has less then refuses to
+     * start, now and later. Call it before the logs start.
+     *
+     * @throws HedgerowException WRONG_STATE if this node was removed
+     */
+    public void learnProgress(Collection<InstanceId> members) {
+        List<Task<byte[]>> answers =
+                members.stream()
+                        .filter(member -> !member.equals(options.self()))
+                        .map(member ->
+                                Task.call(
+                                        environment.threads(),
+                                        "raft-progress",
+                                        () -> askProgress(member)))
+                        .toList();
+        for (Task<byte[]> answer : answers) {
+            var indexes = ByteBuffer.wrap(answer.await());
+            for (int group = 0; indexes.hasRemaining(); group++) {
+                CommitMark mark =
+                        group == SYSTEM ? system().mark() : new CommitMark(folders.folder(group));
+                mark.raise(indexes.getLong());
+            }
+        }
+    }
+
+    private byte[] askProgress(InstanceId member) {
+        try {
+            return transport().request(member, PROGRESS, new byte[0], PROGRESS_TIMEOUT);
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.WRONG_STATE) {
+                throw e;
+            }
+            // a leader tells this node the same with each request
+            return new byte[0];
+        }
+    }
+
+    /** Listens without starting a log, for {@link #requireReachableFrom}. */
+    public void listen() {
+        system().connections().listen(options.address());
+    }
+
+    /**
+     * Lets a member connect to the address of this node.
+     *
+     * @throws HedgerowException INVALID_CONFIGURATION if it cannot, UNAVAILABLE if it does not
+     *     answer
+     */
+    public void requireReachableFrom(InstanceId member) {
+        var _ =
+                transport()
+                        .request(
+                                member,
+                                PROBE,
+                                options.address().getBytes(StandardCharsets.UTF_8),
+                                TIMEOUT.multipliedBy(2));
+    }
+
+    /** Rejects the requests of removed nodes, as soon as no group needs their votes any more. */
+    public void refuse(Predicate<InstanceId> isRemoved) {
+        system().connections().refuse(node -> isRemoved.test(node) && !isMember(node));
+    }
+
+    private boolean isMember(InstanceId node) {
+        return IntStream.range(0, count())
+                .mapToObj(group -> log(group).division().getRaftConf())
+                .anyMatch(members ->
+                        members.getPeer(
+                                        RaftPeerId.valueOf(node.value()),
+                                        RaftPeerRole.FOLLOWER,
+                                        RaftPeerRole.LISTENER)
+                                != null);
+    }
+
+    /** Present while this node takes no part in its groups, because its disk hangs. */
+    public Optional<HedgerowException> stall() {
+        return system().disk().failure();
     }
 
     private byte[] configurationForCopy(int group) {

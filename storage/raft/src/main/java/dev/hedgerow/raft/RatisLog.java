@@ -15,6 +15,7 @@ import dev.hedgerow.raft.rpc.PeerRpcType;
 import dev.hedgerow.raft.transport.TlsTransport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,12 +40,15 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /** A {@code ReplicatedLog} on Apache Ratis. Its RPCs go through the {@link #transport}. */
 public final class RatisLog implements ReplicatedLog {
+    private static final Duration MARK_EVERY = Duration.ofMillis(250);
+
     private final RaftGroupOptions options;
     private final RaftGroupId groupId;
     private final int number;
@@ -59,9 +63,16 @@ public final class RatisLog implements ReplicatedLog {
     private final AtomicReference<AppendTotals> appends = new AtomicReference<>(AppendTotals.NONE);
     private final LogListener listener;
     private final GroupMembers members;
+    private final CommitMark mark;
+
+    /** All groups share it. */
+    private final DiskWatch disk;
+
     private volatile @Nullable RaftServer server;
     private volatile @Nullable RatisStateMachine machine;
+    private volatile @Nullable RaftLog entries;
     private volatile boolean isStarted;
+    private volatile boolean isClosed;
 
     /** Until when a copy of the store needs the entries. All groups share it. */
     private final AtomicReference<Deadline> hold;
@@ -86,6 +97,8 @@ public final class RatisLog implements ReplicatedLog {
         this.groupId = RaftGroupId.valueOf(options.group());
         this.members = new GroupMembers(this, environment.clock());
         this.environment = environment;
+        this.mark = new CommitMark(options.folder());
+        this.disk = system == null ? new DiskWatch(options.self(), environment) : system.disk;
         this.addresses = system == null ? new ConcurrentHashMap<>() : system.addresses;
         options.addresses().forEach(addresses::putIfAbsent);
         this.hold =
@@ -177,8 +190,9 @@ public final class RatisLog implements ReplicatedLog {
     @Override
     public void start(StateMachine stateMachine) {
         if (number == RaftGroups.SYSTEM) {
-            transport.listen(options.port());
+            transport.listen(options.address());
             startServer(stateMachine);
+            disk.start();
             transport.keepAlive(this::otherVoters);
             return;
         }
@@ -189,7 +203,9 @@ public final class RatisLog implements ReplicatedLog {
             listener.failed(
                     HedgerowException.causedBy(
                             e,
-                            Failure.INPUT_OUTPUT,
+                            e instanceof HedgerowException known
+                                    ? known.failure()
+                                    : Failure.INPUT_OUTPUT,
                             "Group %d could not be started: %s".formatted(number, e.getMessage())));
             throw e;
         }
@@ -214,6 +230,14 @@ public final class RatisLog implements ReplicatedLog {
         return transport;
     }
 
+    DiskWatch disk() {
+        return disk;
+    }
+
+    CommitMark mark() {
+        return mark;
+    }
+
     boolean isStarted() {
         return isStarted;
     }
@@ -229,12 +253,15 @@ public final class RatisLog implements ReplicatedLog {
                         listener);
         var rpc =
                 new PeerRpcType.Context(
-                        transport(),
+                        disk.gate(transport()),
                         options.port(),
                         environment,
                         this::learn,
                         machine::hasFailed,
-                        machine::appendFailed);
+                        machine::appendFailed,
+                        request -> mark.checkRequest(request, division()));
+        Path segments = options.folder().resolve(options.group().toString()).resolve("current");
+        mark.checkFiles(segments, stateMachine.applied().index());
         try {
             boolean first =
                     !Files.isDirectory(options.folder().resolve(options.group().toString()));
@@ -255,13 +282,30 @@ public final class RatisLog implements ReplicatedLog {
             server = built;
             built.start();
             isStarted = true;
-        } catch (IOException e) {
+        } catch (IOException | CompletionException | IllegalStateException e) {
+            // Ratis does not say which file it rejects
+            LogSegments.readAll(segments, _ -> {});
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
-                    "The log in %s could not be opened on port %d: %s"
-                            .formatted(options.folder(), options.port(), e.getMessage()));
+                    "The log in %s could not be opened: %s. If its files are damaged: %s"
+                            .formatted(options.folder(), e.getMessage(), CommitMark.REMEDY));
         }
+        RaftServer.Division started = division();
+        disk.watch(started);
+        entries = started.getRaftLog();
+        environment.threads().start("raft-mark", this::markUntilClosed);
+    }
+
+    private void markUntilClosed() {
+        while (!isClosed) {
+            markCommitted();
+            environment.clock().sleep(MARK_EVERY);
+        }
+    }
+
+    private void markCommitted() {
+        Optional.ofNullable(entries).ifPresent(log -> mark.raise(log.getLastCommittedIndex()));
     }
 
     /**
@@ -269,7 +313,7 @@ public final class RatisLog implements ReplicatedLog {
      * start, and when entries arrive that are older than a copied configuration. A node that joins
      * does not vote until it is added.
      */
-    private List<RaftPeer> firstMembers() throws IOException {
+    private List<RaftPeer> firstMembers() {
         List<RaftPeer> stored =
                 new ConfigurationFile(options.folder().resolve(options.group().toString()))
                         .members();
@@ -363,8 +407,11 @@ public final class RatisLog implements ReplicatedLog {
 
     @Override
     public void close() {
+        isClosed = true;
+        markCommitted();
         Optional.ofNullable(machine).ifPresent(RatisStateMachine::expectClose);
         if (number == RaftGroups.SYSTEM) {
+            disk.close();
             transport.close();
         }
         RaftServer started = server;

@@ -132,7 +132,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     /** The entries of the leader cannot be added to the log any more. */
     void appendFailed(Throwable cause) {
-        if (!isClosed) {
+        if (!isClosed && !failed) {
             fail(cause, "This node cannot follow the leader any more");
         }
     }

@@ -21,9 +21,12 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -89,7 +92,11 @@ final class FollowerTest {
                         cluster.environment,
                         _ -> {},
                         () -> !failures.isEmpty(),
-                        failures::add);
+                        failures::add,
+                        request ->
+                                cluster.ratis(0)
+                                        .mark()
+                                        .checkRequest(request, cluster.ratis(0).division()));
         ServerFactory.cast(new PeerRpcType().newFactory(context.parameters()))
                 .newRaftServerRpc(cluster.ratis(0).server())
                 .start();
@@ -285,6 +292,59 @@ final class FollowerTest {
                                             cluster.ratis(0).server().getProperties())
                                     .toLong(TimeUnit.DAYS))
                     .isGreaterThan(365);
+        }
+    }
+
+    private static AppendEntriesRequestProto.Builder request(TestCluster cluster, long term) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header(cluster, LEADER))
+                .setLeaderTerm(term);
+    }
+
+    @Test
+    void committedEntryIsNotOverwrittenAfterARestart() throws IOException {
+        try (var cluster = new TestCluster(folder)) {
+            start(cluster);
+            var _ = append(cluster, 1, 2);
+            cluster.ratis(0).mark().raise(1);
+            cluster.close(0);
+            cluster.open(0);
+            serve(cluster);
+            var conflict =
+                    request(cluster, 3)
+                            .setPreviousLog(TermIndexProto.newBuilder().setTerm(2).setIndex(0))
+                            .addEntries(
+                                    LogEntryProto.newBuilder()
+                                            .setTerm(3)
+                                            .setIndex(1)
+                                            .setMetadataEntry(MetadataProto.getDefaultInstance()));
+
+            assertThatThrownBy(() -> send("raft-append", LEADER, conflict.build()))
+                    .hasMessageContaining("would overwrite the committed entry 1");
+            assertThat(failures).hasSize(1);
+            assertThat(cluster.ratis(0).division().getRaftLog().getTermIndex(1).getTerm())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void followerStopsForGoodIfTheLeaderKnowsALaterStateOfIt() throws IOException {
+        try (var cluster = new TestCluster(folder)) {
+            start(cluster);
+            var self =
+                    RaftPeerProto.newBuilder()
+                            .setId(cluster.ratis(0).server().getId().toByteString());
+            var heartbeat =
+                    request(cluster, 2)
+                            .addCommitInfos(
+                                    CommitInfoProto.newBuilder().setServer(self).setCommitIndex(7));
+
+            assertThatThrownBy(() -> send("raft-heartbeat", LEADER, heartbeat.build()))
+                    .hasMessageContaining("had committed entry 7");
+            assertThat(failures).hasSize(1);
+            cluster.close(0);
+            assertThatThrownBy(() -> cluster.open(0)).hasMessageContaining("had committed entry 7");
+            cluster.ratis(0).close();
         }
     }
 }

@@ -16,20 +16,21 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /** Nodes in one process, with their logs on disk and their requests over TCP with TLS. */
 final class TestCluster implements AutoCloseable {
     final Environment environment = Environment.system();
     private final Path folder;
     private final UUID group = UUID.randomUUID();
-    private final CertificateAuthority authority =
-            CertificateAuthority.create("test", environment.clock().instant());
+    private final CertificateAuthority authority = CertificateAuthority.create("test");
     private final Map<InstanceId, String> addresses = new HashMap<>();
     private final Map<InstanceId, Store> stores = new TreeMap<>();
     private final Map<InstanceId, RatisLog> logs = new HashMap<>();
@@ -58,6 +59,16 @@ final class TestCluster implements AutoCloseable {
             addresses.put(node(i), freeAddress());
         }
         open(0);
+    }
+
+    /** The options for the founders of a group, without starting them. */
+    List<RaftGroupOptions> options(int nodes) {
+        IntStream.range(0, nodes).forEach(i -> addresses.put(node(i), freeAddress()));
+        return IntStream.range(0, nodes)
+                .mapToObj(i ->
+                        new RaftGroupOptions(
+                                log(i), group, node(i), addresses, true, certificate(node(i)), 0))
+                .toList();
     }
 
     private static String freeAddress() {
@@ -127,7 +138,7 @@ final class TestCluster implements AutoCloseable {
         KeyPair keys = CertificateAuthority.keys();
         return new NodeCertificate(
                 keys.getPrivate(),
-                authority.issue(node, "127.0.0.1", keys.getPublic(), environment.clock().instant()),
+                authority.issue(node, "127.0.0.1", keys.getPublic()),
                 authority.certificate());
     }
 

@@ -1,10 +1,12 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,16 @@ public abstract class ForwardingStore implements Store {
     @Override
     public Instant time() {
         return store.time();
+    }
+
+    @Override
+    public Instant expiryTime() {
+        return store.expiryTime();
+    }
+
+    @Override
+    public Optional<HedgerowException> writeFailure() {
+        return store.writeFailure();
     }
 
     @Override

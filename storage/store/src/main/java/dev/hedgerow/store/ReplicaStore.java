@@ -97,15 +97,19 @@ final class ReplicaStore implements Store {
             Storage storage,
             Replica replica,
             StoreClock time,
-            Environment environment,
+            Environment machine,
             StoreOptions options) {
+
+        Environment environment() {
+            return machine.withTime(time);
+        }
+
         static State of(Storage storage, Environment machine, StoreOptions options) {
             CommitTimestamp newest =
                     StoredPosition.newest(storage::read, RaftGroups.SYSTEM).entry().stamp();
-            var time = new StoreClock(machine.clock(), newest.instant());
-            Environment environment = machine.withTime(time);
-            var replica = new Replica(storage, environment.clock(), options.memory().recent());
-            return new State(storage, replica, time, environment, options);
+            var time = new StoreClock(machine.clock(), newest.instant(), storage);
+            var replica = new Replica(storage, machine.clock(), options.memory().recent());
+            return new State(storage, replica, time, machine, options);
         }
     }
 
@@ -119,6 +123,7 @@ final class ReplicaStore implements Store {
                     Failure.WRONG_STATE,
                     "This store is a replica of several Raft groups; start its node as a member, or restore a backup");
         }
+        state.time().startAlone(replica.visible().instant());
         var log = new LocalLog(replica, state.environment().clock());
         var oldest = new OldestWork(open::advanceFloor, replica.visible());
         var sequencer = new Sequencer(log, replica, oldest, state.environment());
@@ -132,8 +137,7 @@ final class ReplicaStore implements Store {
             Storage storage, Environment machine, StoreOptions options, RaftGroups groups) {
         State state = State.of(storage, machine, options);
         var coordinator =
-                new ClusterCoordinator(
-                        storage, state.replica(), groups, state.time(), state.environment());
+                new ClusterCoordinator(storage, state.replica(), groups, state.time(), machine);
         return new ReplicaStore(state, coordinator, new PinnedTimestamps());
     }
 
@@ -240,6 +244,16 @@ final class ReplicaStore implements Store {
     @Override
     public Instant time() {
         return time.instant();
+    }
+
+    @Override
+    public Instant expiryTime() {
+        return time.expiryTime();
+    }
+
+    @Override
+    public Optional<HedgerowException> writeFailure() {
+        return coordinator.writeFailure();
     }
 
     @Override

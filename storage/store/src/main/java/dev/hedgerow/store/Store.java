@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,14 @@ public interface Store extends AutoCloseable {
     Instant time();
 
     /**
+     * The time up to which data can be deleted because it has expired. It is normally {@link
+     * #time}. It is earlier while the wall clock is behind that time, and for ten minutes after a
+     * start more than a day after the newest commit, which a wrong clock could explain. It can go
+     * back.
+     */
+    Instant expiryTime();
+
+    /**
      * The newest commit that every new read sees. With several groups it can be a later timestamp.
      */
     CommitTimestamp lastCommitted();
@@ -120,6 +129,12 @@ public interface Store extends AutoCloseable {
 
     /** Whether the disk has room for writes. Otherwise they fail with DISK_FULL. */
     boolean hasRoom();
+
+    /**
+     * Why writes through this node fail now: its log has failed or does not answer, or its disk is
+     * full. The call does not wait for the disk or for other nodes.
+     */
+    Optional<HedgerowException> writeFailure();
 
     /**
      * Reads every row of this node that is visible at a timestamp, except idempotency tokens. The

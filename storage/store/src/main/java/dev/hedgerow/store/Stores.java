@@ -34,6 +34,7 @@ public final class Stores {
 
     /** Opens the embedded store in a folder, with options. */
     public static Store open(Path folder, Environment environment, StoreOptions options) {
+        StoreFolder.requireNoReplica(folder);
         StoreFolder.check(folder);
         var storage = new RocksStorage(folder, options.memory().storage(), Durability.OWN_LOG);
         try {
@@ -58,6 +59,7 @@ public final class Stores {
         var storage =
                 new RocksStorage(folder, options.memory().storage(), Durability.REPLICATED_LOG);
         try {
+            StoreFolder.markReplica(folder);
             Store store = ReplicaStore.member(storage, environment, options, groups);
             StoreFolder.mark(folder);
             return store;

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,9 +36,6 @@ import tools.jackson.databind.json.JsonMapper;
 class ConformanceTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int SHOWN_MAX = 400;
-
-    /** Facts with another answer. Decision 0010 has the reasons. */
-    private static final Set<String> DIFFERENT = Set.of("table-config: OnDemandThroughput");
 
     @TempDir Path folder;
 
@@ -74,7 +70,7 @@ class ConformanceTest {
                 }
             }
         }
-        assertThat(wrong.keySet()).as(report(wrong, total)).isEqualTo(DIFFERENT);
+        assertThat(wrong.keySet()).as(report(wrong, total)).isEmpty();
     }
 
     private static String kind(String name) {
@@ -128,7 +124,6 @@ class ConformanceTest {
             var names =
                     wrong.keySet().stream()
                             .filter(name -> kind(name).equals(kind.getKey()))
-                            .filter(name -> !DIFFERENT.contains(name))
                             .toList();
             if (!names.isEmpty()) {
                 lines.add("%s: %d of %d".formatted(kind.getKey(), names.size(), kind.getValue()));

@@ -36,6 +36,13 @@ public enum Fault {
     SHIFT_CLOCKS(true),
     /** The wall clock of a running node jumps forward and back. It needs libfaketime. */
     JUMP_CLOCK(false),
+    /**
+     * SIGKILL of all nodes. Two start again, one of them with a wall clock that is weeks off, and
+     * the time of their commits must stay right. It needs libfaketime.
+     */
+    WRONG_CLOCK_AT_START(false),
+    /** The syncs of a node hang. The others must write within 10 s. It needs a C compiler. */
+    HANG_DISK(false),
     /** A node and the others lose all packets to each other. */
     ISOLATE(true),
     /** No node reaches another one. */

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Cluster;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.ClusterMembers;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.packagednode.MemoryFileSystem;
@@ -12,6 +13,7 @@ import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.simulation.InvariantViolation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +36,11 @@ final class Faults {
     private static final int GROUPS = 3;
     private static final int SEGMENTS = 4;
     private static final Duration FULL = Duration.ofSeconds(6);
+
+    private static final Duration FAILOVER_MAX = Duration.ofSeconds(10);
+
+    /** More than the restarts and the small steps of a run add up to. */
+    private static final Duration TIME_ERROR_MAX = Duration.ofHours(1);
 
     private final PackagedCluster cluster;
     private final @Nullable NetworkNamespaces network;
@@ -84,6 +91,8 @@ final class Faults {
                             case STOP_LEADER -> stopLeader();
                             case KILL, SHIFT_CLOCKS -> kill(node, fault == Fault.SHIFT_CLOCKS);
                             case JUMP_CLOCK -> jumpClock(node);
+                            case WRONG_CLOCK_AT_START -> startWithWrongClock(node);
+                            case HANG_DISK -> hangDisk(node);
                             case KILL_TWO -> killTwo(node);
                             case TRANSFER -> transfer(other) + transferGroups();
                             case MOVE -> move(other);
@@ -169,7 +178,7 @@ final class Faults {
     private String jumpClock(int node) {
         var wall = new WallClock(node(node).data().resolveSibling("clock-" + node));
         node(node).kill();
-        wall.start(node(node), () -> start(node));
+        wall.start(node(node), Duration.ZERO, () -> start(node));
         String leads = random.nextInt(4) > 0 ? transfer(node) : "";
         // the store follows a small step at once, and ignores a large one
         List<Duration> offsets =
@@ -183,6 +192,68 @@ final class Faults {
         }
         wall.set(Duration.ZERO);
         return "%s, by %s".formatted(leads, offsets);
+    }
+
+    private String startWithWrongClock(int node) {
+        int second = (node + 1) % PackagedCluster.size();
+        int third = (node + 2) % PackagedCluster.size();
+        // the node with the wrong clock gets the longer log, so it wins the election
+        node(second).kill();
+        var _ = awaitWrite(node, PATIENCE);
+        node(node).kill();
+        node(third).kill();
+        Duration offset = Duration.ofDays(random.nextInt(4) == 0 ? -40 : 40);
+        var wall = new WallClock(node(node).data().resolveSibling("clock-" + node));
+        wall.start(node(node), offset, node(node)::begin);
+        start(second);
+        node(node).awaitStart();
+        endpoints.connect(node, node(node));
+        Instant time = newestCommit(second);
+        InvariantViolation.unless(
+                Duration.between(clock.instant(), time).abs().compareTo(TIME_ERROR_MAX) < 0,
+                "a clock that is off by %s has moved the cluster to %s",
+                offset,
+                time);
+        wall.set(Duration.ZERO);
+        start(third);
+        return ", by " + offset;
+    }
+
+    private Instant newestCommit(int node) {
+        String at =
+                cluster.client(node, PATIENCE)
+                        .cluster()
+                        .checksum(cluster.id(node), Optional.empty())
+                        .at();
+        return CommitTimestamp.parse(at).orElseThrow().instant();
+    }
+
+    private String hangDisk(int node) {
+        var stall = new SyncStall(node(node).data().resolveSibling("stall-" + node));
+        node(node).kill();
+        stall.start(node(node), () -> start(node));
+        String leads = random.nextInt(4) > 0 ? transfer(node) : "";
+        Duration pause =
+                stall.during(() -> {
+                    Duration first = awaitWrite((node + 1) % PackagedCluster.size(), FAILOVER_MAX);
+                    sleep(0, 8_000);
+                    return first;
+                });
+        return "%s; a write after %d ms".formatted(leads, pause.toMillis());
+    }
+
+    /** The time until a write through a node succeeds. */
+    private Duration awaitWrite(int node, Duration max) {
+        long start = clock.nanos();
+        boolean isWritten = false;
+        Duration waited = Duration.ZERO;
+        while (!isWritten && waited.compareTo(max) <= 0) {
+            isWritten = TableRegisters.writeLarge(endpoints.get(node)) > 0;
+            waited = Duration.ofNanos(clock.nanos() - start);
+        }
+        InvariantViolation.unless(
+                waited.compareTo(max) <= 0, "no write through node %d within %s", node, max);
+        return waited;
     }
 
     /** Fails unless all members have the same data. */

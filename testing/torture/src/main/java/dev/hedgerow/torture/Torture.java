@@ -76,9 +76,7 @@ public final class Torture {
         Optional<String> obstacle = NetworkNamespaces.obstacle();
         Set<Fault> possible = EnumSet.copyOf(faults);
         possible.removeIf(fault -> fault.needsRoot() && obstacle.isPresent());
-        if (WallClock.library().isEmpty() && possible.remove(Fault.JUMP_CLOCK)) {
-            progress.accept("JUMP_CLOCK is left out. It needs 'apt-get install libfaketime'");
-        }
+        leaveOutWithoutTools(possible);
         progress.accept(
                 obstacle.map(cause ->
                                 "The nodes share this machine's network, so these faults are left out: %s. %s"
@@ -122,6 +120,17 @@ public final class Torture {
                 causes.allowFailedMoves();
             }
             return run(time, registers, endpoints, new Deck(possible, seed), causes);
+        }
+    }
+
+    private void leaveOutWithoutTools(Set<Fault> faults) {
+        for (Fault fault : List.of(Fault.JUMP_CLOCK, Fault.WRONG_CLOCK_AT_START)) {
+            if (WallClock.library().isEmpty() && faults.remove(fault)) {
+                progress.accept(fault + " is left out. It needs 'apt-get install libfaketime'");
+            }
+        }
+        if (!SyncStall.isPossible() && faults.remove(Fault.HANG_DISK)) {
+            progress.accept("HANG_DISK is left out. It needs Linux and 'apt-get install gcc'");
         }
     }
 

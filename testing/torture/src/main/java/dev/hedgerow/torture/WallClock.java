@@ -32,8 +32,8 @@ record WallClock(Path file) {
     /**
      * Runs the start of a node so that its process has this clock. Later starts have the machine's.
      */
-    void start(PackagedNode node, Runnable start) {
-        set(Duration.ZERO);
+    void start(PackagedNode node, Duration offset, Runnable start) {
+        set(offset);
         node.set("FAKETIME_TIMESTAMP_FILE", file.toString());
         node.set("FAKETIME_CACHE_DURATION", "1");
         node.set("FAKETIME_DONT_FAKE_MONOTONIC", "1");

@@ -4,6 +4,7 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code backup create|check|restore}. */
@@ -24,7 +25,9 @@ public final class BackupCommands {
             name = "create",
             description = "Back up a running server into a directory on its machine")
     int create(
-            @Parameters(paramLabel = "BACKUP", description = "A new or empty directory")
+            @Parameters(
+                            paramLabel = "BACKUP",
+                            description = "A new or empty directory outside the data directory")
                     Path directory) {
         String path = directory.toAbsolutePath().normalize().toString();
         return session.answer(
@@ -49,7 +52,13 @@ public final class BackupCommands {
                 "Create a data directory from a backup",
                 "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'."
             })
-    int restore(@Parameters(paramLabel = "BACKUP") Path backup) {
-        return LauncherCommands.needsLauncher("backup restore " + backup);
+    int restore(
+            @Parameters(paramLabel = "BACKUP") Path backup,
+            @Option(
+                            names = "--revoke-tokens",
+                            description = "End all tokens and access keys of the backup")
+                    boolean revokesTokens) {
+        return LauncherCommands.needsLauncher(
+                "backup restore " + backup + (revokesTokens ? " --revoke-tokens" : ""));
     }
 }

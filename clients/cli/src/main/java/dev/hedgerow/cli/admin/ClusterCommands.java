@@ -7,6 +7,7 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClusterMembers;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code cluster status|nodes|token|verify|ranges|move|transfer|remove}. */
+/**
+ * The commands {@code cluster
+ * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove}.
+ */
 @Command(name = "cluster", description = "Create a cluster, and show and change its members")
 public final class ClusterCommands {
     private final Session session;
@@ -82,6 +86,44 @@ public final class ClusterCommands {
                     Optional<String> address) {
         return LauncherCommands.needsLauncher(
                 "cluster init" + address.map(" --cluster-address "::concat).orElse(""));
+    }
+
+    @Command(
+            name = "recover",
+            description = {
+                "Rescue the data of one stopped member after the loss of the majority",
+                "--data DIR names a new or empty directory, which becomes that of a single server.",
+                "Commits that only the lost members had are missing. Never start those members again."
+            })
+    int recover(
+            @Parameters(
+                            paramLabel = "MEMBER_DIR",
+                            description = "Its data directory, which does not change")
+                    Path member,
+            @Option(
+                            names = "--revoke-tokens",
+                            description = "End all earlier tokens and access keys")
+                    boolean revokesTokens) {
+        return LauncherCommands.needsLauncher(
+                "cluster recover " + member + (revokesTokens ? " --revoke-tokens" : ""));
+    }
+
+    @Command(
+            name = "retention",
+            description = {
+                "Show or set how long old versions stay readable",
+                "A shorter retention deletes history within minutes."
+            })
+    int retention(
+            @Parameters(paramLabel = "DAYS", arity = "0..1", description = "1 to 3650")
+                    Optional<Integer> days) {
+        ClusterMembers cluster = session.node().cluster();
+        return session.answer(
+                days.map(cluster::setRetention).orElseGet(cluster::show),
+                shown ->
+                        session.print(
+                                "The cluster keeps old versions for "
+                                        + TextFormat.plural(shown.retentionDays(), "day")));
     }
 
     @Command(name = "nodes", description = "List the members")

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
@@ -21,10 +22,19 @@ import java.util.Optional;
 
 /** The checks of {@code doctor}. If the node does not answer, the other checks are skipped. */
 final class NodeDiagnosis {
+    private static final String SEE_LOG = "see the node's log, in the directory logs of its data";
+    private static final String START_MEMBERS =
+            "start the other members; if the majority is lost: hedgerow cluster recover --help";
+
     private static final int RECENT = 50;
     private static final double LITTLE_ROOM = 0.1;
     private static final long LITTLE_BYTES = 1_000_000_000;
     private static final long LONG_LAG_MS = 60_000;
+
+    /** The store follows a wall clock that is ahead by at most this much. */
+    private static final long CLOCK_OFFSET_MS = 10_000;
+
+    private static final long ENTRIES_BEHIND = 1_000;
 
     private final Session session;
     private final List<CheckResult> findings = new ArrayList<>();
@@ -57,8 +67,8 @@ final class NodeDiagnosis {
         NodeStatus.Version version = node.node().version();
         good("node", "%s answers, %s".formatted(node.address().url(), version.version()));
         version(version);
-        ready(node);
-        if (access(node)) {
+        if (ready(node) && access(node)) {
+            cluster(node);
             graphs(node);
             operations(node);
             volumes(node);
@@ -89,12 +99,86 @@ final class NodeDiagnosis {
         }
     }
 
-    private void ready(HedgerowClient node) {
+    /** Returns false if the node cannot answer the other checks. */
+    private boolean ready(HedgerowClient node) {
         try {
             node.node().ready();
             good("ready", "it takes requests");
+            return true;
         } catch (ClientException e) {
-            bad("ready", e.detail(), "see the node's log, in the directory logs of its data");
+            if (e.violations().isEmpty()) {
+                bad("ready", e.detail(), SEE_LOG);
+            }
+            e.violations()
+                    .forEach(failed ->
+                            bad(
+                                    failed.place(),
+                                    failed.problem(),
+                                    failed.place().equals("cluster") ? START_MEMBERS : SEE_LOG));
+            return e.violations().stream().allMatch(failed -> failed.place().equals("writes"));
+        }
+    }
+
+    private void cluster(HedgerowClient node) {
+        List<Cluster.Group> groups;
+        try {
+            groups = node.cluster().ranges().groups();
+        } catch (ClientException e) {
+            if (e.failure().equals(Optional.of(Failure.WRONG_STATE))) {
+                good("cluster", "the node runs alone");
+            } else if (e.kind() == Failure.Kind.NOT_ALLOWED) {
+                good("cluster", "not checked: this token sees only some graphs");
+            } else {
+                bad("cluster", e.detail(), START_MEMBERS);
+            }
+            return;
+        }
+        List<Cluster.Replica> members = groups.getFirst().replicas();
+        int before = findings.size();
+        members.forEach(member -> member(member, groups));
+        long voters = members.stream().filter(member -> !member.role().equals("learner")).count();
+        if (voters < 3) {
+            warn(
+                    "cluster",
+                    TextFormat.plural(voters, "voting member")
+                            + ": the loss of one stops the cluster",
+                    "let more nodes join: hedgerow cluster token");
+        }
+        if (findings.size() == before) {
+            good(
+                    "cluster",
+                    "%d members answer, %d vote, and their clocks agree"
+                            .formatted(members.size(), voters));
+        }
+    }
+
+    private void member(Cluster.Replica member, List<Cluster.Group> groups) {
+        String check = "member " + member.address();
+        if (member.behind().isEmpty()) {
+            bad(
+                    check,
+                    "it does not answer, or its disk hangs",
+                    "start it, or replace it: hedgerow cluster remove " + member.node());
+            return;
+        }
+        long offset = member.clockOffsetMillis().orElse(0L);
+        if (Math.abs(offset) > CLOCK_OFFSET_MS) {
+            bad(
+                    check,
+                    "its clock is %s %s the cluster's time"
+                            .formatted(
+                                    TextFormat.duration(Duration.ofMillis(Math.abs(offset))),
+                                    offset > 0 ? "ahead of" : "behind"),
+                    "correct the clock of that machine");
+        }
+        long behind =
+                groups.stream()
+                        .flatMap(group -> group.replicas().stream())
+                        .filter(replica -> replica.node().equals(member.node()))
+                        .mapToLong(replica -> replica.behind().orElse(0L))
+                        .sum();
+        if (behind > ENTRIES_BEHIND) {
+            warn(check, "%,d log entries behind".formatted(behind), "check its disk and its load");
         }
     }
 

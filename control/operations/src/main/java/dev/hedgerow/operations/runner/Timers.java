@@ -13,6 +13,7 @@ import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +21,18 @@ import java.util.Optional;
 /** Handles due timers: retries, deadlines and retention. */
 public final class Timers {
     private static final int BATCH = 256;
+
+    /** Longer than a transaction can take to commit a timer that is due at once. */
+    private static final Duration OVERLAP = Duration.ofMinutes(1);
+
     private static final OperationId FIRST = new OperationId("op_" + "0".repeat(26));
 
     private final OperationsContext operationsContext;
+
+    /**
+     * Up to this time, all timers have been looked at once. Only the dispatcher's thread uses it.
+     */
+    private Instant seen = Instant.EPOCH;
 
     public Timers(OperationsContext operationsContext) {
         this.operationsContext = operationsContext;
@@ -36,19 +46,30 @@ public final class Timers {
     Optional<Instant> fire() {
         Instant now = operationsContext.records().now();
         Key later = Keys.timer(now.toEpochMilli() + 1, FIRST);
+        Instant expiry = operationsContext.store().expiryTime();
+        Instant recent = seen.minus(OVERLAP);
         KeyRange due = Keys.timers().before(later);
+        if (expiry.isBefore(recent)) {
+            // the timers in between belong to ended operations that must not be purged yet
+            fire(due.before(Keys.timer(expiry.toEpochMilli() + 1, FIRST)), now);
+            due = due.startingAt(Keys.timer(recent.toEpochMilli(), FIRST));
+        }
+        fire(due, now);
+        seen = now;
+        return first(Keys.timers().startingAt(later), 1).stream()
+                .map(entry -> Instant.ofEpochMilli(entry.key().tuple().number(1)))
+                .findFirst();
+    }
+
+    private void fire(KeyRange due, Instant now) {
         List<Entry> batch = first(due, BATCH);
         while (!batch.isEmpty()) {
             batch.forEach(entry ->
                     operationsContext.runIsolated(
                             "Timer " + entry.key(),
                             () -> operationsContext.store().transact(tx -> look(tx, entry, now))));
-            due = due.after(batch.getLast().key());
-            batch = first(due, BATCH);
+            batch = first(due.after(batch.getLast().key()), BATCH);
         }
-        return first(Keys.timers().startingAt(later), 1).stream()
-                .map(entry -> Instant.ofEpochMilli(entry.key().tuple().number(1)))
-                .findFirst();
     }
 
     private List<Entry> first(KeyRange range, int limit) {
@@ -64,7 +85,12 @@ public final class Timers {
         Operation operation = Records.require(transaction, Keys.lastId(timer.key()));
         boolean late = !operation.work().deadline().isAfter(now);
         switch (operation.status()) {
-            case Status.Ended _ -> operationsContext.records().purge(transaction, operation);
+            case Status.Ended _ -> {
+                if (timer.key().tuple().number(1)
+                        <= operationsContext.store().expiryTime().toEpochMilli()) {
+                    operationsContext.records().purge(transaction, operation);
+                }
+            }
             case Status.Waiting _, Status.Ready _ when late ->
                     operationsContext.endings().expired(transaction, operation, "deadline");
             case Status.Waiting _ -> backOffIsOver(transaction, operation);

@@ -9,11 +9,15 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Makes a data folder the one of a cluster's node, before the node starts. */
 public final class ClusterStart {
+    private static final System.Logger LOG = System.getLogger(ClusterStart.class.getName());
+
     private ClusterStart() {}
 
     /**
@@ -24,15 +28,16 @@ public final class ClusterStart {
      */
     public static String found(NodeConfiguration configuration, Environment environment) {
         Path data = configuration.data();
+        ClusterSetup.requireNoMember(data);
         try (Store store = Stores.open(data.resolve("store"), environment, StoreOptions.DEFAULT)) {
             Identity identity = Identity.next(data, store, environment);
             var setup =
                     new ClusterSetup(
                             data,
                             identity.instance(),
-                            configuration.cluster().address(),
+                            configuration.cluster().firstAddress(),
                             environment);
-            setup.found(store);
+            setup.found(store, configuration.store().retention());
             return setup.address();
         }
     }
@@ -40,7 +45,8 @@ public final class ClusterStart {
     /**
      * The cluster of a node, if it is a member of one.
      *
-     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed
+     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed, INVALID_CONFIGURATION
+     *     if a setting contradicts the stored one
      */
     static Optional<Cluster> member(NodeConfiguration configuration, Environment environment) {
         Path data = configuration.data();
@@ -55,7 +61,35 @@ public final class ClusterStart {
                                     "The data directory %s is that of %s, but its directory 'cluster' is that of %s; restore the files of one node"
                                             .formatted(data, own.instance(), member.self()));
                         }));
+        Optional<String> address = configuration.cluster().address();
+        cluster.ifPresent(member ->
+                member.checkSettings(
+                        address,
+                        configuration.cluster().join().map(NodeConfiguration.Join::token)));
+        if (cluster.isEmpty() && address.filter(given -> !given.endsWith(":0")).isPresent()) {
+            LOG.log(
+                    Level.WARNING,
+                    "cluster-address has no effect: this node runs alone. See ''hedgerow cluster init'' and --join");
+        }
         return cluster;
+    }
+
+    /**
+     * Warns if the setting differs from the cluster's retention. That is no error, because the
+     * retention can change while the member is stopped.
+     */
+    static void checkRetention(NodeConfiguration configuration, Cluster cluster) {
+        Duration actual = cluster.retention();
+        configuration
+                .store()
+                .retention()
+                .filter(own -> !own.equals(actual))
+                .ifPresent(own ->
+                        LOG.log(
+                                Level.WARNING,
+                                "retention-days is {0} here, but the cluster keeps {1} days, and that applies to all members. Change it with ''hedgerow cluster retention {0}''",
+                                Long.toString(own.toDays()),
+                                Long.toString(actual.toDays())));
     }
 
     /** Joins a cluster, if the configuration says so and this node is no member yet. */
@@ -72,7 +106,11 @@ public final class ClusterStart {
                             .formatted(data));
         }
         Identity identity = Identity.create(data, environment);
-        new ClusterSetup(data, identity.instance(), configuration.cluster().address(), environment)
+        new ClusterSetup(
+                        data,
+                        identity.instance(),
+                        configuration.cluster().firstAddress(),
+                        environment)
                 .join(join.get().member(), join.get().token());
     }
 }

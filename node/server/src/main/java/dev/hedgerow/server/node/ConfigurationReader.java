@@ -2,6 +2,7 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
@@ -10,6 +11,7 @@ import dev.hedgerow.server.node.NodeConfiguration.DynamoDb;
 import dev.hedgerow.server.node.NodeConfiguration.Join;
 import dev.hedgerow.server.node.NodeConfiguration.ListenAddress;
 import dev.hedgerow.server.node.NodeConfiguration.TlsOptions;
+import dev.hedgerow.service.ClusterUseCases;
 import dev.hedgerow.service.Quotas;
 import java.io.IOException;
 import java.io.Reader;
@@ -169,7 +171,14 @@ public final class ConfigurationReader {
                 new NodeConfiguration.QuerySettings(
                         number(NodeOption.QUERY_MEMORY, 1, 90),
                         Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)));
-        var retention = Duration.ofDays(number(NodeOption.RETENTION_DAYS, 1, 3_650));
+        Optional<Duration> retention =
+                given(NodeOption.RETENTION_DAYS)
+                        .map(_ ->
+                                Duration.ofDays(
+                                        number(
+                                                NodeOption.RETENTION_DAYS,
+                                                1,
+                                                ClusterUseCases.RETENTION_DAYS_MAX)));
         long storeMemory = (long) number(NodeOption.STORE_MEMORY, 16, 65_536) << 20;
         Quotas quotas = quotas();
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");
@@ -182,7 +191,7 @@ public final class ConfigurationReader {
                         word(NodeOption.LOG_LEVEL, List.of("error", "warning", "info", "debug")));
         var cluster =
                 new ClusterOptions(
-                        value(NodeOption.CLUSTER_ADDRESS).text(),
+                        given(NodeOption.CLUSTER_ADDRESS),
                         (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
                         join());
         if (!violations.isEmpty()) {
@@ -270,6 +279,10 @@ public final class ConfigurationReader {
                 : Optional.empty();
     }
 
+    private Optional<String> given(NodeOption nodeOption) {
+        return Optional.ofNullable(values.get(nodeOption)).map(Value::text);
+    }
+
     private boolean isSet(NodeOption nodeOption) {
         return !value(nodeOption).text().equals(nodeOption.fallback());
     }
@@ -332,7 +345,10 @@ public final class ConfigurationReader {
     private Path path(NodeOption nodeOption) {
         Value value = value(nodeOption);
         try {
-            return Path.of(value.text()).toAbsolutePath().normalize();
+            return LocalPaths.requireLocal(Path.of(value.text())).toAbsolutePath().normalize();
+        } catch (HedgerowException e) {
+            violations.add(new Violation(value.place(), String.valueOf(e.getMessage())));
+            return Path.of("");
         } catch (InvalidPathException e) {
             violations.add(new Violation(value.place(), "is not a valid path: " + e.getReason()));
             return Path.of("");

@@ -92,7 +92,7 @@ record Identity(InstanceId instance, VolumeId volume, long incarnation) {
         }
     }
 
-    private void write(Path data) {
+    void write(Path data) {
         DurableFiles.write(
                 data.resolve(FILE),
                 "%s %s %d\n"

@@ -69,6 +69,7 @@ public final class Node implements AutoCloseable {
         fleet = new Fleet(store, environment, List.of(Tier.STANDARD), volumes);
         var restoredDataFolder = new RestoredDataFolder(configuration.data());
         if (restoredDataFolder.isDue()) {
+            restoredDataFolder.fence(store);
             volumes.create(identity.volume());
         }
         Instance joined =
@@ -129,9 +130,12 @@ public final class Node implements AutoCloseable {
 
     private Store store(NodeConfiguration configuration, Environment environment) {
         StoreOptions options = options(configuration);
-        return cluster.map(member -> member.open(options))
-                .orElseGet(() ->
-                        Stores.open(configuration.data().resolve("store"), environment, options));
+        if (cluster.isEmpty()) {
+            return Stores.open(configuration.data().resolve("store"), environment, options);
+        }
+        Store replica = cluster.get().open(options);
+        ClusterStart.checkRetention(configuration, cluster.get());
+        return replica;
     }
 
     private Volume attach(VolumeId id, Instance joined) {
@@ -150,7 +154,8 @@ public final class Node implements AutoCloseable {
 
     private static StoreOptions options(NodeConfiguration configuration) {
         return StoreOptions.DEFAULT
-                .withRetention(configuration.store().retention())
+                .withRetention(
+                        configuration.store().retention().orElse(StoreOptions.DEFAULT.retention()))
                 .withStorageBytes(configuration.store().memory());
     }
 
@@ -209,6 +214,11 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::lag);
     }
 
+    /** See {@link Store#writeFailure}. */
+    public Optional<HedgerowException> writeFailure() {
+        return store.writeFailure();
+    }
+
     /** Calls this when the node cannot go on as a member of its cluster. The process must end. */
     public void whenFailed(Consumer<HedgerowException> end) {
         cluster.ifPresent(member -> member.whenFailed(end));
@@ -243,6 +253,15 @@ public final class Node implements AutoCloseable {
                 .description("The approximate size of the store on disk")
                 .baseUnit("bytes")
                 .strongReference(true)
+                .register(registry);
+        Gauge.builder(
+                        "hedgerow.clock.offset",
+                        () ->
+                                Duration.between(store.time(), environment.clock().instant())
+                                                .toMillis()
+                                        / 1000.0)
+                .description("How far the wall clock of this machine is ahead of the store's time")
+                .baseUnit("seconds")
                 .register(registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, volumeId, environment);

@@ -34,13 +34,18 @@ public record NodeConfiguration(
      * How the node joins a cluster.
      *
      * @param address at which other nodes reach this one, {@code HOST:PORT}. A member keeps the one
-     *     of its first start.
+     *     of its first start. Empty if it is not set.
      * @param logBytes how much of its log each group keeps for nodes that are behind
      * @param join empty if the node runs alone, or is a member already
      */
-    public record ClusterOptions(String address, long logBytes, Optional<Join> join) {
+    public record ClusterOptions(Optional<String> address, long logBytes, Optional<Join> join) {
         public static final ClusterOptions ALONE =
-                new ClusterOptions("127.0.0.1:0", Cluster.LOG_BYTES, Optional.empty());
+                new ClusterOptions(Optional.of("127.0.0.1:0"), Cluster.LOG_BYTES, Optional.empty());
+
+        /** The address of a node that becomes a member. */
+        String firstAddress() {
+            return address.orElse(NodeOption.CLUSTER_ADDRESS.fallback());
+        }
     }
 
     /**
@@ -67,10 +72,10 @@ public record NodeConfiguration(
     /**
      * Settings of the store.
      *
-     * @param retention how long old versions stay readable; at least a day
+     * @param retention how long old versions stay readable; at least a day. Empty if it is not set.
      * @param memory for blocks and writes of the store, outside the heap, in bytes
      */
-    public record StoreSettings(Duration retention, long memory) {}
+    public record StoreSettings(Optional<Duration> retention, long memory) {}
 
     /**
      * Where a node listens.

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.service.AccessTokens;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -104,6 +106,38 @@ public final class NodeFiles {
             var _ = isClosedNow(data);
         }
         return FolderLock.take(data);
+    }
+
+    /**
+     * Rejects a directory inside a data directory, where a node deletes what it does not know and
+     * which is lost together with the data. Symbolic links are followed.
+     *
+     * @param own the data directory of this process, whose subdirectories can be links
+     * @throws HedgerowException INVALID_REQUEST
+     */
+    public static void requireOutsideData(Path folder, Path own) {
+        Path real = LocalPaths.real(folder);
+        boolean isOwn =
+                Stream.concat(Stream.of(own), OWN.stream().map(own::resolve))
+                        .map(LocalPaths::real)
+                        .anyMatch(real::startsWith);
+        Optional<Path> data =
+                isOwn
+                        ? Optional.of(own)
+                        : Stream.iterate(real, Objects::nonNull, Path::getParent)
+                                .filter(NodeFiles::isDataFolder)
+                                .findFirst();
+        if (data.isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "%s is inside the data directory %s, where a node can delete it; choose a directory outside"
+                            .formatted(folder, data.get()));
+        }
+    }
+
+    private static boolean isDataFolder(Path folder) {
+        return Files.isRegularFile(folder.resolve("identity"))
+                && Files.isDirectory(folder.resolve("store"));
     }
 
     /** Makes the folders private. Returns those that other users could enter. */

@@ -78,7 +78,8 @@ public enum NodeOption {
             "7",
             "1 to 3650",
             "How long old versions stay readable: views of a commit or a time, feeds and diffs. Days "
-                    + "on which the node does not run do not count. A longer retention needs more disk space."),
+                    + "on which the node does not run do not count. A longer retention needs more disk space. "
+                    + "A cluster takes the value of its first member; `hedgerow cluster retention` changes it."),
     STORE_MEMORY(
             "store-memory",
             "96",
@@ -139,7 +140,7 @@ public enum NodeOption {
             "127.0.0.1:7421",
             "HOST:PORT",
             "The address for the other nodes of a cluster. They use TLS with certificates of the cluster. "
-                    + "A member keeps the address of its first start. With port 0 the node chooses a free port."),
+                    + "The node listens only there. A member keeps the address of its first start, and rejects another one. With port 0 the node chooses a free port."),
     CLUSTER_LOG(
             "cluster-log",
             "256",
@@ -150,7 +151,7 @@ public enum NodeOption {
             "none",
             "HOST:PORT",
             "The REST address of a running member of a cluster. A node with an empty data directory joins this "
-                    + "cluster; later starts ignore the setting."),
+                    + "cluster; later starts only check that it is the same cluster."),
     JOIN_TOKEN(
             "token",
             "none",

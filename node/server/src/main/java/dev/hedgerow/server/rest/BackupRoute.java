@@ -6,15 +6,19 @@ import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
+import java.nio.file.Path;
 import java.util.List;
 
 /** REST route that backs up the node, {@code POST /v1/backup}. */
 final class BackupRoute {
     private final RestContext restContext;
+    private final Path data;
 
-    BackupRoute(RestContext restContext) {
+    BackupRoute(RestContext restContext, Path data) {
+        this.data = data;
         this.restContext = restContext;
     }
 
@@ -28,7 +32,14 @@ final class BackupRoute {
                         call.allowQueryParameters(), AccessLevel.ADMINISTER, "back up the node");
         CreateBackup body = call.body(CreateBackup.class);
         var createdBackup =
-                restContext.useCases().backups().backup(principal, body.folder(), call.key());
+                restContext
+                        .useCases()
+                        .backups()
+                        .backup(
+                                principal,
+                                body.folder(),
+                                target -> NodeFiles.requireOutsideData(target, data),
+                                call.key());
         return Reply.json(
                 201,
                 new Backup(

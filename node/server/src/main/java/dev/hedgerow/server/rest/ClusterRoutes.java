@@ -41,6 +41,7 @@ final class ClusterRoutes {
                 Route.post("/v1/cluster/tokens", this::createToken),
                 Route.post("/v1/cluster/join", this::join),
                 Route.post("/v1/cluster/leader", this::transfer),
+                Route.post("/v1/cluster/retention", this::setRetention),
                 Route.delete("/v1/cluster/members/{node}", this::remove),
                 Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
     }
@@ -112,7 +113,8 @@ final class ClusterRoutes {
                 member.address(),
                 member.role(),
                 replica.applied().map(applied -> Math.max(0, committed - applied)),
-                replica.bytes());
+                replica.bytes(),
+                replica.clockOffsetMillis());
     }
 
     private Reply createToken(Call call) {
@@ -134,6 +136,16 @@ final class ClusterRoutes {
                         call.allowQueryParameters(), AccessLevel.ADMINISTER, "change the leader");
         ChangeLeader body = call.body(ChangeLeader.class);
         return shown(cluster().transfer(principal, body.group().orElse(0), body.node()));
+    }
+
+    private Reply setRetention(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(),
+                        AccessLevel.ADMINISTER,
+                        "change the retention");
+        return shown(
+                cluster().setRetention(principal, call.body(Cluster.ChangeRetention.class).days()));
     }
 
     private Reply remove(Call call) {
@@ -168,7 +180,8 @@ final class ClusterRoutes {
         return Reply.ok(
                 new Cluster(
                         members.cluster(),
-                        members.members().stream().map(ClusterRoutes::member).toList()));
+                        members.members().stream().map(ClusterRoutes::member).toList(),
+                        (int) members.retention().toDays()));
     }
 
     private static Cluster.Member member(ClusterMember member) {

@@ -152,7 +152,14 @@ final class OperationRoutes {
         }
         // a graph that the caller cannot see is refused before the stream begins
         graphs.forEach(name -> branches().changes(principal, name));
-        Optional<EventPosition> before = call.header("last-event-id").flatMap(EventPosition::parse);
+        Optional<EventPosition> before =
+                call.header("last-event-id")
+                        .flatMap(EventPosition::parse)
+                        // after a restore, anything that the client has seen can differ
+                        .map(seen ->
+                                branches().isLost(seen.at())
+                                        ? new EventPosition(CommitTimestamp.ZERO, -1)
+                                        : seen);
         return Reply.events(events -> {
             var changes = new ChangeEvents(events, before);
             try (var watch = branches().watch(principal, graphs)) {

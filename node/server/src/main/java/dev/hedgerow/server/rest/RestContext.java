@@ -34,10 +34,12 @@ public final class RestContext {
     private final Quota tenants;
     private final Quota tokens;
     private final ImportRoutes imports;
+    private final BackupRoute backups;
 
     /**
      * @param bodyMemory for the bodies of all requests
-     * @param uploads a folder for received files, which is empty when the node starts
+     * @param uploads a folder in the data folder for received files, which is empty when the node
+     *     starts
      */
     public RestContext(Environment environment, Quotas quotas, long bodyMemory, Path uploads) {
         this.clock = environment.clock();
@@ -45,6 +47,7 @@ public final class RestContext {
         this.tenants = quota("the tenant", quotas.tenant(), bodyMemory);
         this.tokens = quota("the token", quotas.token(), bodyMemory);
         this.imports = new ImportRoutes(this, uploads, environment);
+        this.backups = new BackupRoute(this, uploads.resolve("..").normalize());
     }
 
     private static Quota quota(String kind, Quotas.Quota limits, long bodyMemory) {
@@ -92,7 +95,7 @@ public final class RestContext {
         routes.addAll(new ClusterRoutes(this).routes());
         routes.addAll(new TokenRoutes(this).routes());
         routes.addAll(sessions.routes());
-        routes.addAll(new BackupRoute(this).routes());
+        routes.addAll(backups.routes());
         routes.addAll(new KeyRoutes(this).routes());
         routes.addAll(new TableRoute(this).routes());
         return routes;

@@ -929,6 +929,17 @@ paths:
       responses:
         "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/retention:
+    post:
+      tags: [cluster]
+      operationId: changeRetention
+      description: |
+        Sets how long old versions stay readable on all members. A shorter retention deletes history within minutes. This
+        needs the right to administer all graphs.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
+      responses:
+        "200": {description: The cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/cluster/members/{node}:
     parameters: [{name: node, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}]
     delete:
@@ -1352,6 +1363,13 @@ components:
         branch: {type: string, description: "`main` when absent"}
         commit: {type: string, description: "For `promote`; the newest one when absent"}
       additionalProperties: false
+    ChangeRetention:
+      description: "A request to change how long old versions stay readable."
+      type: object
+      required: [days]
+      properties:
+        days: {type: integer, minimum: 1, maximum: 3650}
+      additionalProperties: false
     ChangeSchema:
       description: "A request to change a schema."
       type: object
@@ -1386,10 +1404,11 @@ components:
     Cluster:
       description: "A cluster with its members."
       type: object
-      required: [id, members]
+      required: [id, members, retentionDays]
       properties:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
+        retentionDays: {type: integer, description: "How long old versions stay readable"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -2283,6 +2302,7 @@ components:
         role: {type: string, enum: [leader, voter, learner], description: "As in `Member`"}
         behind: {type: integer, description: "The committed log entries that it has not applied"}
         bytes: {type: integer, description: "The approximate size of the member's storage for all groups"}
+        clockOffsetMillis: {type: integer, description: "How far the member's wall clock is ahead of the cluster's time"}
     Resolution:
       description: "The resolution of one conflict."
       type: object

@@ -39,7 +39,7 @@ class BackupTest {
         }
 
         Path second = folder.resolve("second");
-        var restored = RestoredDataFolder.restore(copy, second.resolve("data"));
+        var restored = RestoredDataFolder.restore(copy, second.resolve("data"), false);
 
         assertThat(restored.bytes()).isPositive();
         for (Path made : List.of(copy, second.resolve("data"))) {
@@ -73,9 +73,9 @@ class BackupTest {
         Path full = Files.createDirectories(folder.resolve("full"));
         Files.writeString(full.resolve("mine"), "x");
 
-        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, full))
+        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, full, false))
                 .hasMessageContaining("not empty");
-        assertThatThrownBy(() -> RestoredDataFolder.restore(full, folder.resolve("new")))
+        assertThatThrownBy(() -> RestoredDataFolder.restore(full, folder.resolve("new"), false))
                 .hasMessageContaining("no completed backup");
         Path broken;
         try (var files = Files.walk(copy)) {
@@ -87,7 +87,83 @@ class BackupTest {
         byte[] bytes = Files.readAllBytes(broken);
         bytes[bytes.length / 2] ^= 1;
         Files.write(broken, bytes);
-        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, folder.resolve("newer")))
+        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, folder.resolve("newer"), false))
                 .hasMessageContaining("not as the backup wrote it");
+    }
+
+    @Test
+    void backupIsRefusedWhereItWouldNotSurvive() throws IOException {
+        try (var server = new LiveServer(folder.resolve("first"))) {
+            Path link = Files.createSymbolicLink(folder.resolve("link"), server.data());
+            Path outside = Files.createDirectories(folder.resolve("mounted"));
+            Files.createSymbolicLink(server.data().resolve("scratch"), outside);
+            Path neighbour = Files.createDirectories(folder.resolve("neighbour/store"));
+            Files.createFile(neighbour.resolveSibling("identity"));
+
+            for (Object place :
+                    List.of(
+                            "s3://bucket/monday",
+                            folder.resolve("gs://bucket/monday"),
+                            folder.resolve("me@host:/backups"),
+                            server.data().resolve("uploads/new/b"),
+                            server.data().resolve("backups"),
+                            folder.resolve("x/../first/data/logs/b"),
+                            link.resolve("uploads/b"),
+                            outside.resolve("b"),
+                            neighbour.resolveSibling("uploads"))) {
+                var refused = server.post("/v1/backup", Map.of("folder", place.toString()));
+                assertThat(refused.status()).as("%s", place).isEqualTo(400);
+                assertThat(Path.of(place.toString())).doesNotExist();
+            }
+            assertThat(
+                            server.post("/v1/backup", Map.of("folder", server.data() + "-backup"))
+                                    .status())
+                    .isEqualTo(201);
+        }
+    }
+
+    private static String addTown(LiveServer server, String code) {
+        var row = Map.of("type", "Town", "data", Map.of("code", code));
+        return server.post("/v1/graphs/towns/mutate", Map.of("ops", List.of(row))).text("commit");
+    }
+
+    private static List<Integer> statusesAfter(LiveServer server, String commit) {
+        var query = Map.of("cypher", "MATCH (t:Town) RETURN t.code", "minCommit", commit);
+        return List.of(
+                server.get("/v1/graphs/towns/feed?after=" + commit).status(),
+                server.post("/v1/graphs/towns/query", query).status());
+    }
+
+    @Test
+    void restoredNodeRejectsLostCommitsAndCanEndOldTokens() throws IOException {
+        Path copy = folder.resolve("copy");
+        String kept;
+        String lost;
+        String secret;
+        try (var server = new LiveServer(folder.resolve("first"))) {
+            server.towns("towns");
+            secret = server.post("/v1/tokens", Map.of("name", "leaked")).text("token");
+            assertThat(server.post("/v1/keys", Map.of("name", "leaked")).status()).isEqualTo(201);
+            kept = addTown(server, "KEPT");
+            server.post("/v1/backup", Map.of("folder", copy.toString()));
+            lost = addTown(server, "LOST");
+        }
+        var _ = RestoredDataFolder.restore(copy, folder.resolve("second/data"), true);
+
+        String later;
+        String newSecret;
+        try (var server = new LiveServer(folder.resolve("second"))) {
+            assertThat(statusesAfter(server, lost)).containsOnly(404);
+            assertThat(server.ask(secret, "GET", "/v1/graphs", null).status()).isEqualTo(401);
+            assertThat(server.get("/v1/keys").body()).doesNotContain("leaked");
+            later = addTown(server, "NEW");
+            newSecret = server.post("/v1/tokens", Map.of("name", "new")).text("token");
+        }
+        try (var server = new LiveServer(folder.resolve("second"))) {
+            assertThat(statusesAfter(server, lost)).containsOnly(404);
+            assertThat(statusesAfter(server, kept)).containsOnly(200);
+            assertThat(statusesAfter(server, later)).containsOnly(200);
+            assertThat(server.ask(newSecret, "GET", "/v1/graphs", null).status()).isEqualTo(200);
+        }
     }
 }

@@ -88,7 +88,7 @@ final class LiveServer implements AutoCloseable {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
         var options =
                 new ClusterOptions(
-                        "127.0.0.1:0",
+                        ClusterOptions.ALONE.address(),
                         ClusterOptions.ALONE.logBytes(),
                         Optional.of(new NodeConfiguration.Join(member.url(""), token)));
         return new LiveServer(
@@ -136,7 +136,7 @@ final class LiveServer implements AutoCloseable {
                         2,
                         new NodeConfiguration.QuerySettings(30, Duration.ofSeconds(1)),
                         new NodeConfiguration.StoreSettings(
-                                Duration.ofDays(7), StoreOptions.Memory.DEFAULT.storage()),
+                                Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                         quotas,
                         NodeConfiguration.LogOptions.DEFAULT,
                         mode.cluster());

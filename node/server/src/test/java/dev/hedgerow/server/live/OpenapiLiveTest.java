@@ -433,6 +433,7 @@ class OpenapiLiveTest {
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";
             recorded("changeLeader", server.post("/v1/cluster/leader", Map.of("node", nobody)));
+            recorded("changeRetention", server.post("/v1/cluster/retention", Map.of("days", 9)));
             recorded("removeMember", server.delete("/v1/cluster/members/" + nobody));
             recorded("version", server.get("/v1/version"));
             recorded("health", server.get("/healthz"));

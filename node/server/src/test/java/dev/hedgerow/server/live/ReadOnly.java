@@ -31,6 +31,7 @@ final class ReadOnly {
                     "/v1/imports/{import}/load",
                     "/v1/cluster/tokens",
                     "/v1/cluster/leader",
+                    "/v1/cluster/retention",
                     "/v1/ranges/move",
                     "/v1/cluster/members/{node}");
 

@@ -65,6 +65,7 @@ final class Requests {
         String node = "in_00000000000000000000000000";
         bodies.put("POST /v1/cluster/tokens", "");
         bodies.put("POST /v1/cluster/leader", Map.of("node", node));
+        bodies.put("POST /v1/cluster/retention", Map.of("days", 9));
         bodies.put("POST /v1/ranges/move", Map.of("graph", "any", "group", 1));
         bodies.put("POST /v1/cluster/join", JOIN);
         bodies.put("POST /v1/tables/{action}", Map.of("TableName", "made"));

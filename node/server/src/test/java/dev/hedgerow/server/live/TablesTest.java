@@ -295,7 +295,7 @@ class TablesTest {
         assertThat(made.status()).as(made.body()).isEqualTo(201);
 
         Path second = folder.resolve("second");
-        var _ = RestoredDataFolder.restore(copy, second.resolve("data"));
+        var _ = RestoredDataFolder.restore(copy, second.resolve("data"), false);
 
         try (var restored = new LiveServer(second)) {
             var get = Map.of("TableName", "kept", "Key", Map.of("id", Map.of("S", "a")));

@@ -27,6 +27,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
@@ -120,7 +121,7 @@ final class PeerRpc implements RaftServerRpc {
             throw new IOException("The log of %s has failed".formatted(server.getId()));
         }
         try {
-            return server.appendEntries(AppendEntriesRequestProto.parseFrom(message));
+            return appendVerified(AppendEntriesRequestProto.parseFrom(message));
         } catch (IOException e) {
             if (e.getCause() instanceof IllegalStateException cause) {
                 context.failed().accept(cause);
@@ -129,11 +130,32 @@ final class PeerRpc implements RaftServerRpc {
         }
     }
 
+    private RaftServer.Division division(AppendEntriesRequestProto request) throws IOException {
+        return server.getDivision(
+                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+    }
+
+    private MessageLite appendVerified(AppendEntriesRequestProto request) throws IOException {
+        RaftLog log = division(request).getRaftLog();
+        try {
+            context.verify().accept(request);
+        } catch (HedgerowException e) {
+            context.failed().accept(e);
+            throw new IOException(e.getMessage(), e);
+        }
+        AppendEntriesReplyProto reply = server.appendEntries(request);
+        // the leader takes this index as durable here, so it must not include unsynced entries
+        long committed = log.getLastCommittedIndex();
+        return reply.getFollowerCommit() <= committed
+                ? reply
+                : reply.toBuilder().setFollowerCommit(committed).build();
+    }
+
     private MessageLite heartbeat(byte[] message) throws IOException {
         var request = AppendEntriesRequestProto.parseFrom(message);
-        var group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-        return request.getLeaderTerm() == server.getDivision(group).getInfo().getCurrentTerm()
-                ? server.appendEntries(request)
+
+        return request.getLeaderTerm() == division(request).getInfo().getCurrentTerm()
+                ? appendVerified(request)
                 : alone(this::append).answer(message);
     }
 
@@ -144,6 +166,10 @@ final class PeerRpc implements RaftServerRpc {
         try {
             return context.transport().request(node, service, request.toByteArray(), timeout);
         } catch (HedgerowException e) {
+            if (e.failure() == Failure.WRONG_STATE) {
+                // the other node refuses this one, because it was removed
+                context.failed().accept(e);
+            }
             throw new IOException(e.getMessage(), e);
         }
     }

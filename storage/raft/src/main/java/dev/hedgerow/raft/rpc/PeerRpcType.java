@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Environment;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -29,6 +30,7 @@ public final class PeerRpcType implements RpcType {
      * @param learned gets each member with its address, also one that is not yet in the log
      * @param hasFailed whether a write to the log of this node has failed
      * @param failed called if the log of this node has refused entries that it should accept
+     * @param verify checks a request of the leader, and throws if this node must not follow it
      */
     public record Context(
             PeerTransport transport,
@@ -36,7 +38,8 @@ public final class PeerRpcType implements RpcType {
             Environment environment,
             Consumer<RaftPeer> learned,
             BooleanSupplier hasFailed,
-            Consumer<Throwable> failed) {
+            Consumer<Throwable> failed,
+            Consumer<AppendEntriesRequestProto> verify) {
         /** The parameters for the server of Ratis. */
         public Parameters parameters() {
             var parameters = new Parameters();

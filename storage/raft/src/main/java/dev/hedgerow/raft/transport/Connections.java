@@ -2,7 +2,9 @@ package dev.hedgerow.raft.transport;
 
 import dev.hedgerow.kernel.Clock;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -38,11 +40,7 @@ final class Connections implements AutoCloseable {
      * @param address as {@code HOST:PORT}
      */
     Connection connect(String address) throws IOException {
-        int colon = address.lastIndexOf(':');
-        var target =
-                new InetSocketAddress(
-                        address.substring(0, colon),
-                        Integer.parseInt(address.substring(colon + 1)));
+        InetSocketAddress target = resolve(address);
         var channel = SocketChannel.open();
         try {
             channel.socket().connect(target, CONNECT_MILLIS_MAX);
@@ -51,6 +49,14 @@ final class Connections implements AutoCloseable {
             channel.close();
             throw e;
         }
+    }
+
+    /** Resolves {@code HOST:PORT}. */
+    static InetSocketAddress resolve(String address) throws UnknownHostException {
+        int colon = address.lastIndexOf(':');
+        return new InetSocketAddress(
+                InetAddress.getByName(address.substring(0, colon)),
+                Integer.parseInt(address.substring(colon + 1)));
     }
 
     /** Waits for a connection of another node, without its handshake. */

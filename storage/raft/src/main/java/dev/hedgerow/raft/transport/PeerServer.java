@@ -42,9 +42,8 @@ final class PeerServer implements AutoCloseable {
     private final Semaphore slots = new Semaphore(CONNECTIONS_MAX);
     private final Task<?> acceptor;
 
-    /** Listens on all addresses of this machine. */
     PeerServer(
-            int number,
+            InetSocketAddress address,
             Connections connections,
             PeerTransport.Handler handler,
             Environment environment)
@@ -55,7 +54,7 @@ final class PeerServer implements AutoCloseable {
         clock = environment.clock();
         port = ServerSocketChannel.open();
         try {
-            port.bind(new InetSocketAddress(number), HANDSHAKES_MAX);
+            port.bind(address, HANDSHAKES_MAX);
         } catch (IOException e) {
             port.close();
             throw e;

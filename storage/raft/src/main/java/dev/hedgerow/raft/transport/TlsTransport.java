@@ -9,8 +9,6 @@ import dev.hedgerow.kernel.InstanceId;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -37,6 +36,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     private final Map<Target, ConnectionPool> pools = new ConcurrentHashMap<>();
     private final LongAdder unanswered = new LongAdder();
     private volatile @Nullable PeerServer server;
+    private volatile Predicate<InstanceId> isRemoved = _ -> false;
 
     private record Target(InstanceId node, String address) {}
 
@@ -68,19 +68,49 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     /**
-     * Answers requests from now on.
+     * Answers requests from now on, only at this address.
      *
-     * @throws HedgerowException INVALID_CONFIGURATION if the port is in use
+     * @throws HedgerowException INVALID_CONFIGURATION if the port is in use, or the host is not
+     *     this machine
      */
-    public void listen(int port) {
+    public void listen(String address) {
         try {
-            server = new PeerServer(port, connections, this::answer, environment);
+            server =
+                    new PeerServer(
+                            Connections.resolve(address), connections, this::answer, environment);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot listen on port %d for the other nodes of the cluster (%s): stop the program that uses it. A member keeps its address"
-                            .formatted(port, e.getMessage()));
+                    "Cannot listen on %s for the other nodes of the cluster (%s): the host must be an address of this machine, and the port free"
+                            .formatted(address, e.getMessage()));
+        }
+    }
+
+    /**
+     * Rejects all requests of these nodes from now on with WRONG_STATE, also on open connections.
+     */
+    public void refuse(Predicate<InstanceId> removed) {
+        isRemoved = removed;
+    }
+
+    /**
+     * Checks that a node answers at an address.
+     *
+     * @throws HedgerowException INVALID_CONFIGURATION if it does not
+     */
+    public void probe(InstanceId node, String address) {
+        try (Connection connection = connections.connect(address)) {
+            InstanceId found = connection.handshake();
+            if (!found.equals(node)) {
+                throw new ProtocolException("%s answers there".formatted(found));
+            }
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INVALID_CONFIGURATION,
+                    "The member %s cannot reach this node at %s (%s): repeat the command with a --cluster-address that the members reach, or open the firewall"
+                            .formatted(self, address, e.getMessage()));
         }
     }
 
@@ -111,6 +141,12 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
 
     private byte[] answer(InstanceId from, byte[] message) {
         try {
+            if (isRemoved.test(from)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "%s was removed from the cluster; let it join again with an empty data directory"
+                                .formatted(from));
+            }
             PeerMessage.Request request = PeerMessage.request(message);
             Handler handler = handlers.get(request.service());
             if (handler == null) {
@@ -162,12 +198,6 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     private static String reason(IOException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateExpiredException
-                    || cause instanceof CertificateNotYetValidException) {
-                return "has a certificate that is not valid now: check the clocks of both machines";
-            }
-        }
         return switch (failure.getCause()) {
             case SSLHandshakeException e when e.getCause() instanceof CertificateException ->
                     "belongs to another cluster: their certificates differ";

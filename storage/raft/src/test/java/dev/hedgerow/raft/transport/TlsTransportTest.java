@@ -50,7 +50,7 @@ final class TlsTransportTest {
     }
 
     private static CertificateAuthority authority() {
-        return CertificateAuthority.create("test", ENVIRONMENT.clock().instant());
+        return CertificateAuthority.create("test");
     }
 
     private static int freePort() {
@@ -64,8 +64,7 @@ final class TlsTransportTest {
     /** Trusts {@link #AUTHORITY}, whichever one has issued the certificate. */
     private static SSLContext tls(InstanceId node, CertificateAuthority issuer) {
         KeyPair keys = CertificateAuthority.keys();
-        var issued =
-                issuer.issue(node, "127.0.0.1", keys.getPublic(), ENVIRONMENT.clock().instant());
+        var issued = issuer.issue(node, "127.0.0.1", keys.getPublic());
         return new NodeCertificate(keys.getPrivate(), issued, AUTHORITY.certificate()).tls();
     }
 
@@ -84,7 +83,7 @@ final class TlsTransportTest {
         TlsTransport server = transport(node, issuer);
         server.serve("sender", (from, _) -> from.value().getBytes(StandardCharsets.UTF_8));
         server.serve("echo", (_, request) -> request);
-        server.listen(port);
+        server.listen("127.0.0.1:" + port);
         return server;
     }
 
@@ -207,5 +206,16 @@ final class TlsTransportTest {
         }
 
         assertThat(sender(client)).isEqualTo(CLIENT.value());
+    }
+
+    @Test
+    void portIsOpenOnlyAtTheAddressOfTheNode() throws IOException {
+        listen(SERVER, AUTHORITY);
+
+        new Socket("127.0.0.1", port).close();
+        try (var other = new Socket()) {
+            assertThatThrownBy(() -> other.connect(new InetSocketAddress("127.0.0.2", port), 1_000))
+                    .isInstanceOf(IOException.class);
+        }
     }
 }

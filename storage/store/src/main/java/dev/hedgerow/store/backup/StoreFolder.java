@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /**
  * Files that describe the folder of a store before it is opened: {@code FORMAT} contains the line
  * {@code hedgerow store N}, and {@code RESTORING} exists while a backup is copied into the folder.
+ * {@code REPLICA} marks the store of a cluster member. Backups do not contain it.
  */
 public final class StoreFolder {
     /** The format of this release. */
@@ -26,6 +27,7 @@ public final class StoreFolder {
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
+    private static final String REPLICA_FILE = "REPLICA";
     private static final String LINE = "hedgerow store ";
 
     private StoreFolder() {}
@@ -94,6 +96,22 @@ public final class StoreFolder {
         Path file = folder.resolve(FORMAT_FILE);
         if (!Files.exists(file)) {
             write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
+        }
+    }
+
+    public static void markReplica(Path folder) {
+        if (!Files.exists(folder.resolve(REPLICA_FILE))) {
+            write(folder, REPLICA_FILE, "");
+        }
+    }
+
+    /** Refuses the store of a member: its newest writes are only in the Raft log. */
+    public static void requireNoReplica(Path folder) {
+        if (Files.exists(folder.resolve(REPLICA_FILE))) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s is the store of a cluster member, and lacks the newest writes without the directory 'cluster' beside it. Put that back; to use the data without the other members, run 'hedgerow cluster recover'"
+                            .formatted(folder));
         }
     }
 

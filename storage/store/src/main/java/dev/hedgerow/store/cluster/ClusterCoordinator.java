@@ -6,6 +6,7 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.WouldBlockException;
@@ -55,22 +56,23 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     /**
      * Takes part in the cluster from now on.
      *
-     * @param time of the environment, which follows that of the leader
+     * @param time follows the clocks of the cluster
+     * @param machine with the wall clock of this machine
      */
     public ClusterCoordinator(
             Storage storage,
             Replica replica,
             RaftGroups groups,
             StoreClock time,
-            Environment environment) {
+            Environment machine) {
         this.replica = replica;
         this.groups = groups;
         this.time = time;
 
-        this.environment = environment;
+        environment = machine.withTime(time);
         self = groups.system().membership().self();
         owner = self + OWNER_PARTS + Long.toHexString(environment.random().nextLong());
-        clients = new GroupClients(storage, replica, groups, environment);
+        clients = new GroupClients(storage, replica, groups, time, machine);
         system = clients.system();
         reads = new GroupReads(replica, clients, environment.clock());
         commits = new TwoPhaseCommit(clients, environment);
@@ -156,16 +158,13 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         // the leader sends no request, so its reads need not wait for each other
         Optional<CommitTimestamp> here = system.leadership().flatMap(Leadership::stamp);
         if (here.isPresent()) {
-            time.lead();
             replica.progress().close(RaftGroups.SYSTEM, here.get());
             return replica.readers().at(here.get());
         }
         long asked = environment.clock().nanos();
         ReadTimestamp read = system.read(deadline);
-        if (isLeading()) {
-            time.lead();
-        } else {
-            time.follow(read.time(), asked);
+        if (!isLeading()) {
+            time.follow(read.time(), read.expiry(), asked);
         }
         return replica.readers().at(read.stamp());
     }
@@ -210,6 +209,17 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         } else {
             commits.submit(proposal, state, deadline);
         }
+    }
+
+    @Override
+    public Optional<HedgerowException> writeFailure() {
+        return IntStream.range(0, replica.state().groups())
+                .mapToObj(group ->
+                        clients.find(group)
+                                .flatMap(GroupClient::leadership)
+                                .flatMap(Leadership::failure))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     @Override

@@ -52,7 +52,9 @@ public final class GroupClient {
         this.transport = transport;
         environment = group.environment();
         self = group.log().membership().self();
-        var lease = new LeaderLease(group.log()::membership, transport, environment);
+        var lease =
+                new LeaderLease(
+                        group.log()::membership, transport, group::onClocks, group.machine());
         state = new ClusterReplica(storage, group, lease, afterEntry);
         timestamps = new ReadTimestamps(environment.clock(), () -> leader().flatMap(Leader::read));
         closedTimestamps =

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.commit.StoreClock;
 import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
@@ -24,6 +25,8 @@ public final class GroupClients {
     private final Storage storage;
     private final Replica replica;
     private final RaftGroups groups;
+    private final StoreClock time;
+    private final Environment machine;
     private final Environment environment;
     private final List<GroupClient> clients = new CopyOnWriteArrayList<>();
 
@@ -34,16 +37,23 @@ public final class GroupClients {
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean isClosed;
 
-    GroupClients(Storage storage, Replica replica, RaftGroups groups, Environment environment) {
+    GroupClients(
+            Storage storage,
+            Replica replica,
+            RaftGroups groups,
+            StoreClock time,
+            Environment machine) {
         this.storage = storage;
         this.replica = replica;
         this.groups = groups;
-        this.environment = environment;
+        this.time = time;
+        this.machine = machine;
+        environment = machine.withTime(time);
         clients.add(client(RaftGroups.SYSTEM, groups.system()));
     }
 
     private GroupClient client(int group, ReplicatedLog log) {
-        var context = new GroupContext(group, log, replica, () -> system().leader(), environment);
+        var context = new GroupContext(group, log, replica, () -> system().leader(), time, machine);
         return new GroupClient(
                 storage, context, groups.transport().ofGroup(group), this::checkForNewGroups);
     }

@@ -103,7 +103,8 @@ final class LeaderRequests {
                         message(TIMESTAMP)
                                 .stamp(read.stamp())
                                 .number(read.index())
-                                .number(read.time().toEpochMilli()))
+                                .number(read.time().toEpochMilli())
+                                .number(read.expiry().toEpochMilli()))
                 .orElseGet(() -> message(EMPTY))
                 .message();
     }
@@ -162,7 +163,10 @@ final class LeaderRequests {
                     .filter(in -> in.integer() == TIMESTAMP)
                     .map(in ->
                             new ReadTimestamp(
-                                    in.stamp(), in.number(), Instant.ofEpochMilli(in.number())));
+                                    in.stamp(),
+                                    in.number(),
+                                    Instant.ofEpochMilli(in.number()),
+                                    Instant.ofEpochMilli(in.number())));
         }
 
         @Override

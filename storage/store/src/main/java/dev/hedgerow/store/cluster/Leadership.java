@@ -108,7 +108,8 @@ final class Leadership implements Leader {
 
     @Override
     public Optional<CommitTimestamp> reserve(int count) {
-        if (oracle == null || !lease.isReady(term)) {
+        // before the first valid lease, no majority has confirmed the time
+        if (oracle == null || !lease.isValid(term)) {
             return Optional.empty();
         }
         return oracle.share(count, sequencer).filter(_ -> lease.isValid(term));
@@ -126,6 +127,11 @@ final class Leadership implements Leader {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** See {@link Sequencer#failure}. */
+    Optional<HedgerowException> failure() {
+        return sequencer.failure();
     }
 
     /** Whether a node has sent nothing for this time. */
@@ -165,7 +171,12 @@ final class Leadership implements Leader {
     @Override
     public Optional<ReadTimestamp> close(CommitTimestamp at) {
         return confirmed(at)
-                .map(closed -> new ReadTimestamp(closed.stamp(), closed.index(), clock.instant()));
+                .map(closed ->
+                        new ReadTimestamp(
+                                closed.stamp(),
+                                closed.index(),
+                                clock.instant(),
+                                group.time().expiryTime()));
     }
 
     @Override

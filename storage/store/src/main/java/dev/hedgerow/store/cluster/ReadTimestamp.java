@@ -8,5 +8,6 @@ import java.time.Instant;
  *
  * @param index of the entry that a node must have applied to read at this timestamp
  * @param time of the store on the leader
+ * @param expiry the expiry time of the leader
  */
-record ReadTimestamp(CommitTimestamp stamp, long index, Instant time) {}
+record ReadTimestamp(CommitTimestamp stamp, long index, Instant time, Instant expiry) {}

@@ -1,6 +1,7 @@
 package dev.hedgerow.store.commit;
 
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.VersionedReader;
@@ -32,6 +33,11 @@ public record LocalCoordinator(StoreReaders readers, Sequencer sequencer, EntryL
     @Override
     public void submit(Proposal proposal, Deadline deadline) {
         sequencer.submit(proposal);
+    }
+
+    @Override
+    public Optional<HedgerowException> writeFailure() {
+        return sequencer.failure();
     }
 
     @Override

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the log fails, the entry is in doubt and its callers get {@link Failure#OUTCOME_UNKNOWN}.
  * After a full disk, transactions are rejected until there is space and the log has resolved the
- * entry. After any other failure the sequencer stops, and reads continue.
+ * entry. After any other failure the sequencer stops, and reads continue. While the log does not
+ * answer, transactions fail in the same way instead of waiting; see {@link StallWatch}.
  */
 public final class Sequencer {
     private static final int QUEUE_MAX = 16_384;
@@ -52,6 +53,7 @@ public final class Sequencer {
     private final ContendedKeys contended;
     private final LockQueue locks;
     private final Linger linger;
+    private final StallWatch stalls;
     private ConflictWindow window;
     private LoadClaims claims;
 
@@ -69,6 +71,7 @@ public final class Sequencer {
         this.oldest = oldest;
         this.environment = environment;
         contended = new ContendedKeys(environment.clock());
+        stalls = new StallWatch(environment, this::failStalled);
         linger = new Linger(queue, environment.clock());
         locks = new LockQueue(log.group(), environment.clock());
         window = new ConflictWindow(log.applied().stamp(), WINDOW_KEYS_MAX);
@@ -85,9 +88,46 @@ public final class Sequencer {
         environment.threads().startDedicated("store-sequencer", this::run);
     }
 
+    /** Why all transactions are rejected now. */
+    public Optional<HedgerowException> failure() {
+        var refusal = refusing;
+        if (refusal != null) {
+            return Optional.of(refusal);
+        }
+        if (stalls.isStalled()) {
+            return Optional.of(stalled());
+        }
+        try {
+            return replica.hasRoom()
+                    ? Optional.empty()
+                    : Optional.of(HedgerowException.of(Failure.DISK_FULL));
+        } catch (HedgerowException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static HedgerowException stalled() {
+        return HedgerowException.of(
+                Failure.NOT_READY,
+                "The log has not completed a write for %d s, so the disk may hang; nothing was written, try again"
+                        .formatted(StallWatch.STALL_MAX.toSeconds()));
+    }
+
+    private void failStalled(List<Proposal> batch) {
+        var unknown = new Proposal.Verdict.Failed(HedgerowException.of(Failure.OUTCOME_UNKNOWN));
+        batch.forEach(proposal -> proposal.decide(unknown));
+        for (Proposal waiting : queue) {
+            // the sequencer can continue at any time, so only the removal proves that it has not
+            // seen it
+            if (waiting != stop && waiting != wakeUp && queue.remove(waiting)) {
+                waiting.decide(new Proposal.Verdict.Failed(stalled()));
+            }
+        }
+    }
+
     /** Submits the transaction. Its outcome can arrive before this method returns. */
     public void submit(Proposal proposal) {
-        var refusal = refusing;
+        var refusal = refusing == null && stalls.isStalled() ? stalled() : refusing;
         if (refusal != null) {
             proposal.decide(new Proposal.Verdict.Failed(refusal));
             return;
@@ -200,6 +240,9 @@ public final class Sequencer {
         try {
             batch = locks.admit(arrived, replica.state());
             hasDecided = !batch.isEmpty();
+            if (hasDecided) {
+                stalls.begin(batch);
+            }
             if (hasDecided && prepare(batch)) {
                 Optional<CommitTimestamp> first = reserve(batch);
                 if (first.isPresent()) {
@@ -209,6 +252,8 @@ public final class Sequencer {
             }
         } catch (RuntimeException | Error e) {
             fail(batch, e);
+        } finally {
+            stalls.end();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.store.commit;
 
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.version.VersionedReader;
 import java.util.Optional;
 
@@ -30,6 +31,9 @@ public interface TransactionCoordinator extends AutoCloseable {
      * can block unless the transaction began in memory.
      */
     void submit(Proposal proposal, Deadline deadline);
+
+    /** Why a sequencer of this node rejects all transactions now. */
+    Optional<HedgerowException> writeFailure();
 
     /** Ends the transactions of this node, and closes its log and storage. */
     @Override

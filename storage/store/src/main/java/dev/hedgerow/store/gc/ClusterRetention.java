@@ -2,6 +2,7 @@ package dev.hedgerow.store.gc;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.SharedRetention;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.version.ProtectedTimestamps;
@@ -10,15 +11,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retention on a node of a cluster. The leader measures the time and moves the horizon. Every
- * node deletes what is before it from its own replica.
+ * The retention on a node of a cluster. The leader measures the time and moves the horizon, by the
+ * {@link SharedRetention}. Every node deletes what is before it from its own replica.
  */
 public final class ClusterRetention implements Retention {
     private final Store store;
     private final Replica replica;
     private final BooleanSupplier isLeading;
     private final Clock clock;
-    private final Duration retention;
+    private final Duration fallback;
     private volatile @Nullable RetentionTracker tracker;
 
     public ClusterRetention(
@@ -26,12 +27,12 @@ public final class ClusterRetention implements Retention {
             Replica replica,
             BooleanSupplier isLeading,
             Clock clock,
-            Duration retention) {
+            Duration fallback) {
         this.store = store;
         this.replica = replica;
         this.isLeading = isLeading;
         this.clock = clock;
-        this.retention = retention;
+        this.fallback = fallback;
     }
 
     @Override
@@ -48,8 +49,12 @@ public final class ClusterRetention implements Retention {
     }
 
     private RetentionTracker tracker() {
+        Duration retention;
+        try (var now = store.snapshot()) {
+            retention = SharedRetention.read(now).orElse(fallback);
+        }
         RetentionTracker current = tracker;
-        if (current == null) {
+        if (current == null || !current.retention().equals(retention)) {
             // it goes on from the time that the earlier leaders have measured
             current = new RetentionTracker(store, clock, retention);
             tracker = current;

@@ -49,6 +49,10 @@ public final class RetentionTracker implements Retention {
         }
     }
 
+    Duration retention() {
+        return Duration.ofNanos(versions.keptNanos);
+    }
+
     /** The time for which the store has been open, in nanoseconds. */
     private long age() {
         return before + clock.nanos() - openedNanos;

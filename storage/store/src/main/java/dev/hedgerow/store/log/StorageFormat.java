@@ -31,6 +31,9 @@ public final class StorageFormat {
      */
     public static final byte[] RESOLVED = meta("resolved");
 
+    /** The last long gap at a start; see {@code StartGap}. */
+    public static final byte[] GAP = meta("gap");
+
     public static final byte[] DELETED = {0};
     public static final byte[] LOADED_DELETED = {3};
     private static final byte VALUE = 1;

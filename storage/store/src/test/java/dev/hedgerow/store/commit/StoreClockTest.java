@@ -2,6 +2,7 @@ package dev.hedgerow.store.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.consensus.ClockRange;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.MovableClock;
 import dev.hedgerow.store.Stores;
@@ -16,7 +17,18 @@ final class StoreClockTest {
     private static final Duration SOON = Duration.ofSeconds(5);
 
     private final MovableClock machine = new MovableClock();
-    private final StoreClock clock = new StoreClock(machine, Instant.EPOCH);
+    private final MemoryDisk storage = new MemoryDisk(machine);
+    private final StoreClock clock = unset(Instant.EPOCH);
+
+    private StoreClock unset(Instant newest) {
+        return new StoreClock(machine, newest, storage.attach());
+    }
+
+    private StoreClock started(Instant newest) {
+        StoreClock started = unset(newest);
+        started.startAlone(newest);
+        return started;
+    }
 
     /** Checks the difference between the store's time and the time without the jump. */
     private void assertIsAt(Instant expected) {
@@ -51,14 +63,14 @@ final class StoreClockTest {
     void nodeWhoseClockIsWrongHasTheTimeOfItsLeader() {
         Instant leader = machine.instant();
         machine.jumps(Duration.ofDays(3));
-        var follower = new StoreClock(machine, Instant.EPOCH);
-        follower.follow(leader, machine.nanos());
+        var follower = unset(Instant.EPOCH);
+        follower.follow(leader, leader, machine.nanos());
         assertThat(follower.instant()).isBetween(leader, leader.plus(SOON));
         machine.passes(Duration.ofMinutes(20));
         assertThat(follower.instant())
                 .isBetween(leader.plusSeconds(1_200), leader.plusSeconds(1_200).plus(SOON));
-        // as a leader it does not trust its own clock at once
-        follower.lead();
+        // as the only voter it does not trust its own clock at once
+        follower.lead(ClockRange.of(machine.instant()), leader);
         assertThat(follower.instant())
                 .isBetween(leader.plusSeconds(1_200), leader.plusSeconds(1_200).plus(SOON));
     }
@@ -66,11 +78,11 @@ final class StoreClockTest {
     @Test
     void answerOfTheLeaderFromBeforeAPauseDoesNotSlowTheTime() {
         Instant leader = machine.instant();
-        clock.follow(leader, machine.nanos());
+        clock.follow(leader, leader, machine.nanos());
         long asked = machine.nanos();
         machine.passes(Duration.ofHours(1));
 
-        clock.follow(leader, asked);
+        clock.follow(leader, leader, asked);
 
         Instant expected = leader.plus(Duration.ofHours(1));
         assertThat(clock.instant()).isBetween(expected.minus(SOON), expected.plus(SOON));
@@ -97,7 +109,7 @@ final class StoreClockTest {
     @Test
     void timeContinuesFromTheNewestCommitOfAWrongClock() {
         Instant wrong = machine.instant().plus(Duration.ofDays(40));
-        var reopened = new StoreClock(machine, wrong);
+        var reopened = started(wrong);
         assertThat(reopened.instant()).isBetween(wrong, wrong.plus(SOON));
         machine.passes(Duration.ofMinutes(10));
         Instant later = wrong.plus(Duration.ofMinutes(9));
@@ -117,5 +129,53 @@ final class StoreClockTest {
             assertThat(store.lastCommitted().instant())
                     .isBefore(before.plus(Duration.ofMinutes(5)));
         }
+    }
+
+    @Test
+    void nothingExpiresForTenMinutesAfterALongGap() {
+        Instant newest = machine.instant();
+        machine.jumps(Duration.ofDays(40));
+        StoreClock later = started(newest);
+
+        machine.passes(Duration.ofMinutes(9));
+        assertThat(later.instant()).isAfter(newest.plus(Duration.ofDays(40)));
+        assertThat(later.expiryTime()).isEqualTo(newest);
+        machine.passes(Duration.ofMinutes(1));
+        assertThat(later.expiryTime()).isAfter(newest.plus(Duration.ofDays(40)));
+    }
+
+    @Test
+    void shortGapDelaysNoExpiry() {
+        Instant newest = machine.instant();
+        machine.jumps(Duration.ofHours(23));
+
+        assertThat(started(newest).expiryTime()).isAfter(newest.plus(Duration.ofHours(22)));
+    }
+
+    @Test
+    void restartAfterALongGapStillDelaysExpiry() {
+        Instant newest = machine.instant();
+        machine.jumps(Duration.ofDays(40));
+        StoreClock first = started(newest);
+        machine.passes(Duration.ofMinutes(2));
+
+        StoreClock second = started(first.instant());
+        assertThat(second.expiryTime()).isBeforeOrEqualTo(newest);
+        machine.passes(Duration.ofMinutes(11));
+        assertThat(started(second.instant()).expiryTime())
+                .isAfter(newest.plus(Duration.ofDays(40)));
+    }
+
+    @Test
+    void expiryFollowsAClockThatIsCorrectedAfterALongGap() {
+        Instant newest = machine.instant();
+        machine.jumps(Duration.ofDays(40));
+        StoreClock wrong = started(newest);
+        machine.jumps(Duration.ofDays(-40));
+        machine.passes(Duration.ofHours(1));
+
+        Instant now = newest.plus(Duration.ofHours(1));
+        assertThat(wrong.expiryTime()).isBetween(now, now.plus(SOON));
+        assertThat(started(wrong.instant()).expiryTime()).isBetween(now, now.plus(SOON));
     }
 }

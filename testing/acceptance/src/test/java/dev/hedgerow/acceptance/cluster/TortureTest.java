@@ -10,9 +10,12 @@ import dev.hedgerow.torture.Fault;
 import dev.hedgerow.torture.Torture;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The short version of {@code ./hedgerow torture}. */
 @Timeout(400)
@@ -33,5 +36,16 @@ class TortureTest {
         assertThat(result.writes()).isPositive();
         assertThat(result.reads()).isPositive();
         assertThat(result.faults()).containsKey(Fault.STOP_LEADER);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HANG_DISK", "WRONG_CLOCK_AT_START"})
+    void clusterOutlivesOneFaultyMachine(Fault fault, @TempDir Path folder) {
+        long seed = Seeds.next();
+        System.out.println("seed " + seed);
+        Torture.Result result =
+                new Torture(PackagedNode.distribution(), folder, ENVIRONMENT, System.out::println)
+                        .run(TIME, seed, Set.of(fault));
+        assertThat(result.faults()).containsKey(fault);
     }
 }

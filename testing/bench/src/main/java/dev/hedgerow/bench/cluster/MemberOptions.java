@@ -1,6 +1,5 @@
 package dev.hedgerow.bench.cluster;
 
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.NodeCertificate;
@@ -37,8 +36,7 @@ final class MemberOptions {
 
     /** Writes the files of a new group into the folders of its members. */
     static void write(List<Path> members) throws IOException, GeneralSecurityException {
-        var now = Environment.system().clock().instant();
-        var authority = CertificateAuthority.create("bench", now);
+        var authority = CertificateAuthority.create("bench");
         var ports = new ArrayList<ServerSocket>();
         try {
             for (int i = 0; i < members.size(); i++) {
@@ -54,7 +52,7 @@ final class MemberOptions {
         for (int i = 0; i < members.size(); i++) {
             KeyPair keys = CertificateAuthority.keys();
             Path folder = Files.createDirectories(members.get(i));
-            X509Certificate issued = authority.issue(node(i), "127.0.0.1", keys.getPublic(), now);
+            X509Certificate issued = authority.issue(node(i), "127.0.0.1", keys.getPublic());
             Files.write(folder.resolve(ADDRESSES), addresses);
             Files.write(folder.resolve(KEY), keys.getPrivate().getEncoded());
             Files.write(folder.resolve(CERTIFICATE), issued.getEncoded());

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -136,6 +137,16 @@ final class RemoteStore implements Store {
         return last == null
                 ? clock.instant()
                 : last.time().plusNanos(Math.max(0, clock.nanos() - last.nanos()));
+    }
+
+    @Override
+    public Instant expiryTime() {
+        return time();
+    }
+
+    @Override
+    public Optional<HedgerowException> writeFailure() {
+        return Optional.empty();
     }
 
     private void travel() {

@@ -62,6 +62,7 @@ final class RegisterServer implements StateMachine {
                 new LeaderLease(
                         () -> fault.seen(process.log().membership()),
                         fault.around(process.transport(), clock),
+                        _ -> {},
                         process.environment());
         process.log().start(this);
         process.transport().serve(SERVICE, this::answer);

@@ -1,0 +1,144 @@
+package dev.hedgerow.server;
+
+import dev.hedgerow.cluster.ClusterRecovery;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.ConfigurationReader;
+import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.server.node.RestoredDataFolder;
+import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that work on directories instead of a running node. Each returns its output. */
+final class OfflineCommands {
+
+    private static final String REVOKE = "--revoke-tokens";
+
+    private OfflineCommands() {}
+
+    /** The arguments {@code SOURCE --data DIR [--revoke-tokens]}, in any order. */
+    private record Restore(Path source, Path data, boolean revokesTokens) {
+
+        static Restore parse(List<String> words, String usage) {
+            var rest = new ArrayList<String>();
+            words.forEach(word ->
+                    rest.addAll(
+                            word.startsWith("--data=")
+                                    ? List.of(word.split("=", 2))
+                                    : List.of(word)));
+            boolean revokes = rest.remove(REVOKE);
+            int flag = rest.indexOf("--data");
+            if (rest.size() != 3 || flag < 0 || flag == 2) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "Expected 'hedgerow %s --data DIR [%s]'".formatted(usage, REVOKE));
+            }
+            return new Restore(
+                    LocalPaths.requireLocal(Path.of(rest.get(flag == 0 ? 2 : 0))),
+                    Path.of(rest.get(flag + 1)),
+                    revokes);
+        }
+
+        String nextSteps() {
+            return
+"""
+Start it with: hedgerow up --data %s
+At its first start the node writes a new administrator's token. %s\
+"""
+                    .formatted(
+                            data,
+                            revokesTokens
+                                    ? "All earlier tokens and access keys end then."
+                                    : "Earlier tokens and access keys stay valid,\nalso those that were revoked later; "
+                                            + REVOKE
+                                            + " ends all of them.");
+        }
+    }
+
+    /** {@code cluster init} or {@code cluster recover}. */
+    static String cluster(List<String> words) {
+        List<String> rest = words.subList(Math.min(1, words.size()), words.size());
+        return words.indexOf("recover") == 0 ? recover(rest) : foundCluster(rest);
+    }
+
+    private static String recover(List<String> words) {
+        Restore restore = Restore.parse(words, "cluster recover MEMBER_DIR");
+        ClusterRecovery.Result result =
+                RestoredDataFolder.recover(
+                        restore.source(),
+                        restore.data(),
+                        restore.revokesTokens(),
+                        Environment.system());
+        return
+"""
+Recovered the commits up to %s into %s, as a single node
+Later commits, which only the lost members had, are missing.%s Never start the old members again.
+To make it the first member of a new cluster: hedgerow cluster init --data %s
+%s\
+"""
+                .formatted(
+                        result.newest().instant(),
+                        restore.data(),
+                        result.groups() > 1
+                                ? " The last transactions across Raft groups can be incomplete."
+                                : "",
+                        restore.data(),
+                        restore.nextSteps());
+    }
+
+    /** {@code cluster init} with flags as of {@code up}. */
+    private static String foundCluster(List<String> flags) {
+        var configuration = ConfigurationReader.read(flags, System.getenv());
+        try (var _ = NodeFiles.lock(configuration.data())) {
+            String address = ClusterStart.found(configuration, Environment.system());
+            return """
+            The node in %1$s is the first member of a cluster, at %2$s
+            Start it with:                  hedgerow up --data %1$s
+            Then let other nodes join with: hedgerow cluster token\
+            """
+                    .formatted(configuration.data(), address);
+        }
+    }
+
+    /** {@code backup check BACKUP}, or {@code backup restore BACKUP --data DIR}. */
+    static String backup(List<String> words) {
+        if (words.size() == 2 && words.getFirst().equals("check")) {
+            Path folder = LocalPaths.requireLocal(Path.of(words.get(1)));
+            Backup whole = Backups.verify(folder);
+            return "The backup is complete: %,d bytes up to %s%s"
+                    .formatted(whole.bytes(), whole.stamp().instant(), warning(folder));
+        }
+        if (words.indexOf("restore") != 0) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Expected 'hedgerow backup restore BACKUP --data DIR' or 'hedgerow backup check"
+                            + " BACKUP'");
+        }
+        Restore restore = Restore.parse(words.subList(1, words.size()), "backup restore BACKUP");
+        Backup backup =
+                RestoredDataFolder.restore(
+                        restore.source(), restore.data(), restore.revokesTokens());
+        return "Restored %,d bytes up to %s into %s%n%s%s"
+                .formatted(
+                        backup.bytes(),
+                        backup.stamp().instant(),
+                        restore.data(),
+                        restore.nextSteps(),
+                        warning(restore.source()));
+    }
+
+    /** A warning about a backup that other users can read. */
+    private static String warning(Path backup) {
+        return PrivateFolders.isOpen(backup)
+                ? "\nOther users of this machine can read the backup, and access keys in it: chmod 700 "
+                        + backup
+                : "";
+    }
+}

@@ -1,0 +1,52 @@
+package dev.hedgerow.store;
+
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.Optional;
+
+/**
+ * The timestamps that restores have dropped: those between a backup and the first commit after its
+ * restore. Commit ids are timestamps, so a client that has seen a dropped commit would otherwise
+ * take any later commit as proof that the store contains it.
+ */
+public final class LostCommits {
+
+    private static final Subspace HISTORY = new Subspace(3, "history");
+    private static final String LOST = "lost after";
+
+    private LostCommits() {}
+
+    /**
+     * Marks everything between the backup and this commit as lost. A repeated call changes nothing.
+     */
+    public static void record(Transaction tx, CommitTimestamp backup) {
+        Key key = HISTORY.key(LOST, backup);
+        if (tx.get(key).isEmpty()) {
+            tx.put(key, Tuple.of());
+        }
+    }
+
+    /** The timestamp of the backup whose restore has dropped the commit, if one has. */
+    public static Optional<CommitTimestamp> restoredTo(Reader reader, CommitTimestamp commit) {
+        KeyRange earlier =
+                KeyRange.below(HISTORY, Tuple.of(LOST)).before(HISTORY.key(LOST, commit));
+        return reader.scan(earlier, 1, Reader.Direction.DESCENDING).stream()
+                .filter(restore -> restore.stamp().isAfter(commit))
+                .map(restore -> restore.key().tuple().stamp(1))
+                .findFirst();
+    }
+
+    /**
+     * @throws HedgerowException COMMIT_NOT_FOUND if a restore has dropped the commit
+     */
+    public static void requireKept(Reader reader, CommitTimestamp commit) {
+        Optional<CommitTimestamp> backup = restoredTo(reader, commit);
+        if (backup.isPresent()) {
+            throw HedgerowException.of(
+                    Failure.COMMIT_NOT_FOUND,
+                    "The commit %s was lost: the server was restored to %s (%s). Discard what you have read since then, and continue from there"
+                            .formatted(commit, backup.get(), backup.get().instant()));
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Row;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The runbook for a cluster that has lost its majority, on packaged nodes. */
+@Timeout(400)
+@SystemTier
+class RecoveryTest {
+
+    private static final Environment ENVIRONMENT = Environment.system();
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @TempDir Path folder;
+
+    private PackagedCommand command() {
+        return new PackagedCommand(PackagedNode.distribution(), folder);
+    }
+
+    private static void write(HedgerowClient client, String town) {
+        client.graph("towns")
+                .mutate(
+                        "main",
+                        List.of(Row.upsert("Town", Map.of("code", town))),
+                        Optional.empty());
+    }
+
+    private static List<Object> towns(HedgerowClient client) {
+        return client
+                .graph("towns")
+                .query(Query.of("MATCH (t:Town) RETURN t.code ORDER BY t.code"))
+                .rows()
+                .stream()
+                .map(row -> Objects.requireNonNull(row.getFirst()))
+                .toList();
+    }
+
+    @Test
+    void lastMemberBecomesANewClusterWithItsAcknowledgedWrites() {
+        Path rescued = folder.resolve("rescued");
+        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+            cluster.start();
+            PackagedNode survivor = cluster.nodes().getLast();
+            HedgerowClient client = cluster.client(2, PATIENCE);
+            assertThat(command().run(survivor, "cluster", "retention", "30").out())
+                    .contains("30 days");
+            assertThat(cluster.client(0, PATIENCE).cluster().show().retentionDays()).isEqualTo(30);
+            var _ = client.graphs().create("towns", "node Town { code: String @key }");
+            write(client, "A");
+
+            cluster.nodes().get(1).kill();
+            PackagedCommand.Result doctor = command().run(cluster.nodes().getFirst(), "doctor");
+            assertThat(doctor.out()).contains("it does not answer");
+            assertThat(doctor.code()).isOne();
+            write(client, "B");
+            cluster.nodes().getFirst().kill();
+
+            String[] recover = {
+                "cluster", "recover", survivor.data().toString(), "--data", rescued.toString()
+            };
+            assertThat(command().run(Map.of(), recover).err()).contains("stop that node first");
+            survivor.kill();
+            PackagedCommand.Result recovered = command().run(Map.of(), recover);
+            assertThat(recovered.out())
+                    .as(recovered.err())
+                    .startsWith("Recovered the commits up to");
+        }
+
+        assertThat(
+                        command()
+                                .run(
+                                        Map.of(),
+                                        "cluster",
+                                        "init",
+                                        "--data",
+                                        rescued.toString(),
+                                        "--cluster-address",
+                                        "127.0.0.1:0")
+                                .code())
+                .isZero();
+        try (var first = new PackagedNode(PackagedNode.distribution(), rescued, ENVIRONMENT)) {
+            first.start();
+            HedgerowClient client = first.client(PATIENCE);
+            assertThat(towns(client)).containsExactly("A", "B");
+            write(client, "C");
+            assertThat(client.cluster().show().members()).hasSize(1);
+            assertThat(client.cluster().show().retentionDays()).isEqualTo(30);
+        }
+    }
+}
