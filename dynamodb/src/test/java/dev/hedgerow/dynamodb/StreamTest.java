@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.item.StreamRecords;
 import dev.hedgerow.harness.AlsoReplicated;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.LostCommits;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -336,5 +338,31 @@ final class StreamTest {
             })
     void unknownStreamIsRefused(String operation, String json, String sentence) {
         assertThat(testTables.error(operation, json)).isEqualTo(sentence);
+    }
+
+    @Test
+    void positionThatARestoreHasDroppedIsRejected() {
+        enable("KEYS_ONLY");
+        put("kept", 1);
+        CommitTimestamp backup = testTables.store.lastCommitted();
+        put("lost", 1);
+        List<String> seen = sequences(records(iterator("TRIM_HORIZON", "")));
+        String after =
+                "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'AFTER_SEQUENCE_NUMBER','SequenceNumber':'%s'}";
+        String latest = iterator("LATEST", "");
+        var _ =
+                testTables.store.transact(tx -> {
+                    LostCommits.record(tx, backup);
+                    return backup;
+                });
+
+        testTables.ok("GetShardIterator", after.formatted(arn, shard, seen.getFirst()));
+        assertThat(
+                        testTables.error(
+                                "GetShardIterator", after.formatted(arn, shard, seen.getLast())))
+                .startsWith("TrimmedDataAccessException");
+        assertThat(testTables.error("GetRecords", "{'ShardIterator':'" + latest + "'}"))
+                .startsWith("TrimmedDataAccessException");
+        assertThat(sequences(records(iterator("LATEST", "")))).isEmpty();
     }
 }

@@ -49,7 +49,7 @@ final class Fixture implements AutoCloseable {
     /** The first elements of keys that follow from records. */
     private static final List<Integer> INDEXES = List.of(4, 5, 6, 7, 9, 10, 11, 13, 14);
 
-    private final SimulatedNode node;
+    final SimulatedNode node;
     final Clock clock;
     final Environment environment;
     final MemoryDisk disk;

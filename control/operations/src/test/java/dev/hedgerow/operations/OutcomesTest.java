@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -435,6 +436,36 @@ class OutcomesTest {
 
             ids.forEach(fixture::ended);
             assertThat(order).containsExactly("old", "urgent", "normal", "background");
+        });
+    }
+
+    @Test
+    void endedOperationOutlivesATimeThatAWrongClockHasMovedAhead() {
+        Fixture.play(fixture -> {
+            var good = TestRequest.Type.of("good", (_, _) -> {});
+            OperationsRunner before = fixture.runner(good);
+            OperationId id = fixture.enqueue(good, "a");
+            fixture.ended(id);
+            var _ = before.stop(Duration.ofSeconds(1));
+            Duration error = good.retention().plusDays(1);
+            Instant start = fixture.store.time();
+            fixture.node.jump(error);
+            // a replica learns the time with a read
+            while (fixture.store.time().isBefore(start.plus(error))) {
+                fixture.clock.sleep(Duration.ofSeconds(1));
+                fixture.store.catchUp();
+                fixture.jump(Duration.ofMinutes(11));
+            }
+            fixture.node.jump(error.negated());
+            fixture.clock.sleep(Duration.ofSeconds(1));
+            fixture.runner(good);
+            fixture.clock.sleep(Duration.ofSeconds(10));
+            assertThat(fixture.operations.find(id)).isPresent();
+
+            fixture.jump(good.retention());
+            while (fixture.operations.find(id).isPresent()) {
+                fixture.clock.sleep(Duration.ofSeconds(1));
+            }
         });
     }
 }

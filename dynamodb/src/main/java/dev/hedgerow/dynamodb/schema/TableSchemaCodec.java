@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Encodes the row of a table; see the package page. */
 final class TableSchemaCodec {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     /** The place of the part that only vector indexes have. */
     private static final int VECTOR = 8;

@@ -236,6 +236,13 @@ public final class RowUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the feed", graph);
         try (var now = serviceDependencies.store().snapshot()) {
             LostCommits.requireKept(now, after);
+            if (after.isAfter(now.stamp())) {
+                // the feed would skip every commit until then
+                throw HedgerowException.of(
+                        Failure.COMMIT_NOT_FOUND,
+                        "%s is after the newest commit of this server, so it comes from another one"
+                                .formatted(after));
+            }
         }
         try (Store.Watch watch = open.watch(branch)) {
             List<Commit.Changes> commits = open.feed(branch, after, limit);

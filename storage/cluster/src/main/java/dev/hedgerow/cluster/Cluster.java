@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ public final class Cluster {
                 .isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "The member in %s has the address %s, and cannot change it to %s. Start it without --cluster-address, or remove it and let a new node join"
+                    "The member in %s has the address %s, and cannot change it to %s. Start it without --cluster-address, or remove it and let a new node join. Before the first start, 'hedgerow cluster init' can be repeated"
                             .formatted(data, settings.address(), address.get()));
         }
         if (joinToken
@@ -187,6 +188,22 @@ public final class Cluster {
     /** The Raft groups, in the order of their numbers. */
     public List<GroupStatus> groups() {
         return GroupStatus.of(requests(), records().store(), environment.clock());
+    }
+
+    /**
+     * Publishes settings that should be the same on all members, and compares them with those of
+     * the running ones.
+     *
+     * @return a sentence for each difference
+     */
+    public List<String> compareSettings(Map<String, String> values) {
+        var own = new MemberSettings(values);
+        RatisLog log = requests().log();
+        own.serve(log.transport());
+        return log.members().all().stream()
+                .filter(other -> !other.node().equals(self()))
+                .flatMap(other -> own.differences(other, log.transport()).stream())
+                .toList();
     }
 
     /** How long old versions stay readable on all members. */

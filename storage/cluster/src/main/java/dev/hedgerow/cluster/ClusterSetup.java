@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
 
@@ -39,6 +41,8 @@ public final class ClusterSetup {
 
     /** The HTTP status of a member that cannot answer now. */
     private static final int UNAVAILABLE = 503;
+
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
     private final Path data;
     private final InstanceId node;
@@ -55,7 +59,9 @@ public final class ClusterSetup {
         this.data = data;
         this.node = node;
         this.address = withPort(address);
-        requireLocal(this.address);
+        if (WILDCARDS.contains(ClusterSettings.host(this.address))) {
+            throw unreachable("it stands for all addresses");
+        }
         this.environment = environment;
     }
 
@@ -88,24 +94,20 @@ public final class ClusterSetup {
                 "'%s' is not an address of this node: expected HOST:PORT".formatted(address));
     }
 
-    /**
-     * A member keeps its address, so one that it cannot listen on is rejected before it is stored.
-     */
-    private static void requireLocal(String address) {
-        String problem = "it stands for all addresses";
+    /** Fails before the join token is used. A founder can be prepared on another machine. */
+    private void requireLocal() {
         try {
-            InetAddress host = InetAddress.getByName(ClusterSettings.host(address));
-            if (!host.isAnyLocalAddress()) {
-                new ServerSocket(0, 1, host).close();
-                return;
-            }
+            new ServerSocket(0, 1, InetAddress.getByName(ClusterSettings.host(address))).close();
         } catch (IOException e) {
-            problem = String.valueOf(e.getMessage());
+            throw unreachable(String.valueOf(e.getMessage()));
         }
-        throw HedgerowException.of(
+    }
+
+    private HedgerowException unreachable(String reason) {
+        return HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
                 "Other nodes cannot reach this one at %s (%s): repeat the command with a name or address of this machine in --cluster-address"
-                        .formatted(address, problem));
+                        .formatted(address, reason));
     }
 
     /** The address with its port. */
@@ -113,9 +115,15 @@ public final class ClusterSetup {
         return address;
     }
 
-    /** Fails with ALREADY_EXISTS if the node of a data folder is a member of a cluster. */
+    /**
+     * Fails with ALREADY_EXISTS if the node of a data folder is a member of a cluster. A founder
+     * that has never started is none yet, so a wrong address can be corrected.
+     */
     public static void requireNoMember(Path data) {
-        if (isMember(data)) {
+        var folder = new ClusterFolder(data);
+        if (folder.settings()
+                .filter(settings -> !settings.isFounder() || Files.exists(folder.log()))
+                .isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
                     "The node in %s is a member of a cluster already".formatted(data));
@@ -165,6 +173,7 @@ public final class ClusterSetup {
     public void join(URI member, String joinToken) {
         requireNoMember(data);
         JoinToken token = JoinToken.parse(joinToken);
+        requireLocal();
         KeyPair keys = CertificateAuthority.keys();
         Base64.Encoder base64 = Base64.getEncoder();
         var unsigned =

@@ -44,8 +44,13 @@ class ClusterTest extends ClusterFixture {
             write(alone, 1);
         }
         found(first);
-        assertFailure(() -> found(first), Failure.ALREADY_EXISTS, "member of a cluster");
+        // until the first start, a wrong address can be corrected
+        found(first);
         Member founder = start(first);
+        assertFailure(
+                () -> ClusterSetup.requireNoMember(first),
+                Failure.ALREADY_EXISTS,
+                "member of a cluster");
         assertThat(has(founder.store(), 1)).isTrue();
 
         String token = founder.cluster().createToken();

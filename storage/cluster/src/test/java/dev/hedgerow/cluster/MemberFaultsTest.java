@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -173,6 +174,17 @@ class MemberFaultsTest extends ClusterFixture {
                 () -> member.checkSettings(own, foreign),
                 Failure.INVALID_CONFIGURATION,
                 "of another one");
+    }
+
+    @Test
+    void membersCompareTheirSettings() throws IOException {
+        Member founder = founder("first");
+        assertThat(founder.cluster().compareSettings(Map.of("a", "1", "b", "2"))).isEmpty();
+
+        assertThat(join(founder, "second").cluster().compareSettings(Map.of("a", "1", "b", "3")))
+                .singleElement()
+                .asString()
+                .startsWith("b is 3 here and 2 on the member");
     }
 
     @Test

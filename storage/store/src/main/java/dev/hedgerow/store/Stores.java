@@ -59,8 +59,8 @@ public final class Stores {
         var storage =
                 new RocksStorage(folder, options.memory().storage(), Durability.REPLICATED_LOG);
         try {
-            StoreFolder.markReplica(folder);
             Store store = ReplicaStore.member(storage, environment, options, groups);
+            StoreFolder.markReplica(folder);
             StoreFolder.mark(folder);
             return store;
         } catch (RuntimeException | Error e) {

@@ -6,12 +6,14 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** Makes a data folder the one of a cluster's node, before the node starts. */
@@ -75,10 +77,24 @@ public final class ClusterStart {
     }
 
     /**
-     * Warns if the setting differs from the cluster's retention. That is no error, because the
-     * retention can change while the member is stopped.
+     * Warns about settings that differ from the cluster's. That is no error, because those can
+     * change while the member is stopped.
      */
-    static void checkRetention(NodeConfiguration configuration, Cluster cluster) {
+    static void compareSettings(NodeConfiguration configuration, Cluster cluster) {
+        Quotas quotas = configuration.quotas();
+        Map<String, String> shared =
+                Map.of(
+                        NodeOption.TENANT_GRAPHS.key(), Integer.toString(quotas.tenant().graphs()),
+                        NodeOption.TENANT_BRANCHES.key(),
+                                Integer.toString(quotas.tenant().branches()),
+                        NodeOption.TOKEN_GRAPHS.key(), Integer.toString(quotas.token().graphs()),
+                        NodeOption.TOKEN_BRANCHES.key(),
+                                Integer.toString(quotas.token().branches()),
+                        NodeOption.CLUSTER_LOG.key(),
+                                Long.toString(configuration.cluster().logBytes() >> 20));
+        for (String difference : cluster.compareSettings(shared)) {
+            LOG.log(Level.WARNING, "{0}; give all members the same value", difference);
+        }
         Duration actual = cluster.retention();
         configuration
                 .store()

@@ -134,7 +134,7 @@ public final class Node implements AutoCloseable {
             return Stores.open(configuration.data().resolve("store"), environment, options);
         }
         Store replica = cluster.get().open(options);
-        ClusterStart.checkRetention(configuration, cluster.get());
+        ClusterStart.compareSettings(configuration, cluster.get());
         return replica;
     }
 

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,6 +163,8 @@ class BackupTest {
         try (var server = new LiveServer(folder.resolve("second"))) {
             assertThat(statusesAfter(server, lost)).containsOnly(404);
             assertThat(statusesAfter(server, kept)).containsOnly(200);
+            assertThat(statusesAfter(server, CommitTimestamp.MAX.toString()))
+                    .containsExactly(404, 503);
             assertThat(statusesAfter(server, later)).containsOnly(200);
             assertThat(server.ask(newSecret, "GET", "/v1/graphs", null).status()).isEqualTo(200);
         }

@@ -3,7 +3,9 @@ package dev.hedgerow.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.store.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,5 +48,25 @@ final class ClusterStartTest {
         Files.createFile(node.data().resolve("store/CURRENT"));
         assertThatThrownBy(() -> ClusterStart.join(node, environment))
                 .hasMessageContaining("has own data, which it would lose");
+    }
+
+    @Test
+    void memberDoesNotStartAloneWithoutItsClusterDirectory() {
+        NodeConfiguration node = configuration("one");
+        var _ = ClusterStart.found(node, environment);
+        ClusterStart.member(node, environment).orElseThrow().open(StoreOptions.DEFAULT).close();
+        DurableFiles.delete(node.data().resolve("cluster"));
+
+        assertThatThrownBy(() -> Node.start(node, "127.0.0.1:1", environment))
+                .hasMessageContaining("hedgerow cluster recover");
+    }
+
+    @Test
+    void changedAddressIsRefused() {
+        var _ = ClusterStart.found(configuration("one"), environment);
+        NodeConfiguration moved = configuration("one", "--cluster-address", "127.0.0.1:9");
+
+        assertThatThrownBy(() -> ClusterStart.member(moved, environment))
+                .hasMessageContaining("cannot change it to 127.0.0.1:9");
     }
 }

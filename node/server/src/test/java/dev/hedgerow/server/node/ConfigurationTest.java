@@ -41,7 +41,7 @@ class ConfigurationTest {
 
         assertThat(read.port()).isEqualTo(3);
         assertThat(read.workers()).isEqualTo(5);
-        assertThat(read.store().retention()).isEqualTo(Duration.ofDays(30));
+        assertThat(read.store().retention()).contains(Duration.ofDays(30));
         assertThat(read.logging()).isEqualTo(new NodeConfiguration.LogOptions(true, "info"));
         assertThat(ConfigurationReader.effective(flags, environment))
                 .extracting(ConfigurationReader.Effective::place)

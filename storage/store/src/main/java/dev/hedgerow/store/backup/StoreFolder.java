@@ -99,6 +99,7 @@ public final class StoreFolder {
         }
     }
 
+    /** Called once the log of the member exists. */
     public static void markReplica(Path folder) {
         if (!Files.exists(folder.resolve(REPLICA_FILE))) {
             write(folder, REPLICA_FILE, "");
