@@ -1,6 +1,7 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.MemberRequests.Kind;
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;

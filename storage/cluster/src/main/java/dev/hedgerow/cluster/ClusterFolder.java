@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

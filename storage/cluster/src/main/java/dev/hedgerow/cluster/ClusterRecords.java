@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -8,8 +9,8 @@ import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.SharedRetention;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions.SharedRetention;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;

@@ -1,5 +1,7 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.tls.AnyCertificate;
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;

@@ -1,5 +1,7 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.tls.Pem;
+import dev.hedgerow.cluster.tls.PemFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.hedgerow.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The options of a store.
@@ -31,6 +32,25 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
                 throw new IllegalArgumentException(
                         "%d bytes for the storage, %d for rows".formatted(storage, recent));
             }
+        }
+    }
+
+    /**
+     * The retention of a cluster, which overrides the option. It is a row, so it does not depend on
+     * which member leads.
+     */
+    public static final class SharedRetention {
+
+        private static final Key KEY = new Subspace(3, "history").key("retention");
+
+        private SharedRetention() {}
+
+        public static Optional<Duration> read(Reader reader) {
+            return reader.get(KEY).map(row -> Duration.ofMillis(row.tuple().number(0)));
+        }
+
+        public static void write(Transaction tx, Duration retention) {
+            tx.put(KEY, Tuple.of(retention.toMillis()));
         }
     }
 

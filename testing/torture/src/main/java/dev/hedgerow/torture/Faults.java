@@ -11,6 +11,7 @@ import dev.hedgerow.packagednode.MemoryFileSystem;
 import dev.hedgerow.packagednode.NetworkNamespaces;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagednode.SyncStall;
 import dev.hedgerow.simulation.InvariantViolation;
 import java.time.Duration;
 import java.time.Instant;

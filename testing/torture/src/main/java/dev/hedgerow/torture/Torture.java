@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.MemoryFileSystem;
 import dev.hedgerow.packagednode.NetworkNamespaces;
 import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.SyncStall;
 import dev.hedgerow.simulation.InvariantViolation;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,10 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.fleet.InstanceState;
+import dev.hedgerow.fleet.LocalVolumes;
+import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -15,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,7 +28,7 @@ import java.util.Optional;
  * nodes of a cluster have the same store. The incarnation grows with each start.
  *
  * <p>The store has the identity of the node that created it. A data folder from a backup has no
- * file, and its node continues as that one.
+ * file, and its node continues as that one, unless its cluster has removed it.
  */
 record Identity(InstanceId instance, VolumeId volume, long incarnation) {
     private static final Subspace NODE = new Subspace(21, "node");
@@ -31,6 +37,12 @@ record Identity(InstanceId instance, VolumeId volume, long incarnation) {
     /** The identity for this start. */
     static Identity next(Path data, Store store, Environment environment) {
         Identity before = read(data).orElseGet(() -> ofStore(store, new Ids(environment)));
+        if (new RestoredDataFolder(data).isDue()
+                && !ClusterSetup.isMember(data)
+                && before.isRetired(data, store, environment)) {
+            var ids = new Ids(environment);
+            before = new Identity(ids.instance(), ids.volume(), 0);
+        }
         long time = store.time().toEpochMilli();
         // two processes never have the same one, also if a backup was restored
         var next =
@@ -38,6 +50,16 @@ record Identity(InstanceId instance, VolumeId volume, long incarnation) {
                         before.instance, before.volume, Math.max(time, before.incarnation + 1));
         next.write(data);
         return next;
+    }
+
+    private boolean isRetired(Path data, Store store, Environment environment) {
+        var volumes = new LocalVolumes(data.resolve("volumes"));
+        try (var fleet = new Fleet(store, environment, List.of(Tier.STANDARD), volumes);
+                var now = store.snapshot()) {
+            return fleet.instance(now, instance)
+                    .filter(row -> row.state() == InstanceState.RETIRED)
+                    .isPresent();
+        }
     }
 
     /** The identity of a new node, which joins a cluster. */

@@ -2,8 +2,8 @@ package dev.hedgerow.store.gc;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.SharedRetention;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions.SharedRetention;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import java.time.Duration;

@@ -52,9 +52,29 @@ class RecoveryTest {
                 .toList();
     }
 
+    private void assertRestoresWithoutTheFounder(Path backup) {
+        Path data = folder.resolve("restored");
+        assertThat(
+                        command()
+                                .run(
+                                        Map.of(),
+                                        "backup",
+                                        "restore",
+                                        backup.toString(),
+                                        "--data",
+                                        data.toString())
+                                .code())
+                .isZero();
+        try (var node = new PackagedNode(PackagedNode.distribution(), data, ENVIRONMENT)) {
+            node.start();
+            assertThat(towns(node.client(PATIENCE))).containsExactly("A", "B");
+        }
+    }
+
     @Test
     void lastMemberBecomesANewClusterWithItsAcknowledgedWrites() {
         Path rescued = folder.resolve("rescued");
+        Path backup = folder.resolve("backup");
         try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
             PackagedNode survivor = cluster.nodes().getLast();
@@ -65,12 +85,16 @@ class RecoveryTest {
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             write(client, "A");
 
-            cluster.nodes().get(1).kill();
-            PackagedCommand.Result doctor = command().run(cluster.nodes().getFirst(), "doctor");
+            String founder = cluster.id(0);
+            cluster.nodes().getFirst().kill();
+            write(client, "B");
+            PackagedCommand.Result doctor = command().run(survivor, "doctor");
             assertThat(doctor.out()).contains("it does not answer");
             assertThat(doctor.code()).isOne();
-            write(client, "B");
-            cluster.nodes().getFirst().kill();
+            var _ = client.cluster().remove(founder);
+            var _ = client.node().backup(backup.toString());
+            write(client, "C");
+            cluster.nodes().get(1).kill();
 
             String[] recover = {
                 "cluster", "recover", survivor.data().toString(), "--data", rescued.toString()
@@ -82,6 +106,7 @@ class RecoveryTest {
                     .as(recovered.err())
                     .startsWith("Recovered the commits up to");
         }
+        assertRestoresWithoutTheFounder(backup);
 
         assertThat(
                         command()
@@ -98,8 +123,8 @@ class RecoveryTest {
         try (var first = new PackagedNode(PackagedNode.distribution(), rescued, ENVIRONMENT)) {
             first.start();
             HedgerowClient client = first.client(PATIENCE);
-            assertThat(towns(client)).containsExactly("A", "B");
-            write(client, "C");
+            assertThat(towns(client)).containsExactly("A", "B", "C");
+            write(client, "D");
             assertThat(client.cluster().show().members()).hasSize(1);
             assertThat(client.cluster().show().retentionDays()).isEqualTo(30);
         }

@@ -1,4 +1,4 @@
-package dev.hedgerow.cluster;
+package dev.hedgerow.cluster.tls;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -12,10 +12,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Accepts the certificate of every member, only for the request of a new node. A new node knows no
  * authority yet. Its join token protects the request without TLS too, see {@link JoinToken}.
  */
-final class AnyCertificate extends X509ExtendedTrustManager {
+public final class AnyCertificate extends X509ExtendedTrustManager {
     private AnyCertificate() {}
 
-    static SSLContext context() {
+    public static SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new AnyCertificate()}, null);

@@ -1,4 +1,4 @@
-package dev.hedgerow.cluster;
+package dev.hedgerow.cluster.tls;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  *
  * <p>Every failure names the file, and never its content.
  */
-record PemFile(Path path, String text) {
+public record PemFile(Path path, String text) {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
     private static final String CERTIFICATE = "CERTIFICATE";
@@ -46,7 +46,7 @@ record PemFile(Path path, String text) {
     private static final int OCTETS = 0x04;
     private static final byte[] VERSION = {2, 1, 0};
 
-    static PemFile read(Path path) {
+    public static PemFile read(Path path) {
         try {
             return new PemFile(path, Files.readString(path, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
@@ -74,7 +74,7 @@ record PemFile(Path path, String text) {
     }
 
     /** The certificates in their order. The first one is the server's. */
-    List<X509Certificate> certificates() {
+    public List<X509Certificate> certificates() {
         List<X509Certificate> certificates =
                 blocks().stream()
                         .filter(block -> block.label().equals(CERTIFICATE))
@@ -86,7 +86,7 @@ record PemFile(Path path, String text) {
         return certificates;
     }
 
-    PrivateKey key() {
+    public PrivateKey key() {
         for (Block block : blocks()) {
             switch (block.label()) {
                 case "PRIVATE KEY" -> {

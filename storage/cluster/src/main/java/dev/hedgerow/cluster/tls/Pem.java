@@ -1,4 +1,4 @@
-package dev.hedgerow.cluster;
+package dev.hedgerow.cluster.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -18,14 +18,14 @@ import java.util.Base64;
 /**
  * Keys and certificates of the cluster as text, RFC 7468. {@link PemFile} reads those of others.
  */
-final class Pem {
+public final class Pem {
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String PRIVATE_KEY = "PRIVATE KEY";
     private static final int LINE = 64;
 
     private Pem() {}
 
-    static String certificate(X509Certificate certificate) {
+    public static String certificate(X509Certificate certificate) {
         try {
             return text(CERTIFICATE, certificate.getEncoded());
         } catch (GeneralSecurityException e) {
@@ -33,11 +33,11 @@ final class Pem {
         }
     }
 
-    static X509Certificate certificate(String text) {
+    public static X509Certificate certificate(String text) {
         return certificate(bytes(text));
     }
 
-    static X509Certificate certificate(byte[] der) {
+    public static X509Certificate certificate(byte[] der) {
         try {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509")
@@ -47,15 +47,15 @@ final class Pem {
         }
     }
 
-    static String key(PrivateKey key) {
+    public static String key(PrivateKey key) {
         return text(PRIVATE_KEY, key.getEncoded());
     }
 
-    static PrivateKey key(String text) {
+    public static PrivateKey key(String text) {
         return key(bytes(text));
     }
 
-    static PrivateKey key(byte[] der) {
+    public static PrivateKey key(byte[] der) {
         try {
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
         } catch (GeneralSecurityException e) {
@@ -63,7 +63,7 @@ final class Pem {
         }
     }
 
-    static PublicKey publicKey(byte[] der) {
+    public static PublicKey publicKey(byte[] der) {
         try {
             return KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(der));
         } catch (GeneralSecurityException e) {

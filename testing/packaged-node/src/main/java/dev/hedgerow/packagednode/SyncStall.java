@@ -1,8 +1,6 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.packagednode;
 
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.SystemCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +13,7 @@ import java.util.function.Supplier;
  *
  * @param file exists during the stall
  */
-record SyncStall(Path file) {
+public record SyncStall(Path file) {
 
     private static final String SOURCE =
             """
@@ -31,7 +29,7 @@ record SyncStall(Path file) {
             int fdatasync(int fd) { return stalled(SYS_fdatasync, fd); }
             """;
 
-    static boolean isPossible() {
+    public static boolean isPossible() {
         try {
             return SystemCommand.run("cc", "-dumpmachine").contains("linux");
         } catch (HedgerowException _) {
@@ -42,7 +40,7 @@ record SyncStall(Path file) {
     /**
      * Runs the start of a node so that its process has this disk. Later starts have the machine's.
      */
-    void start(PackagedNode node, Runnable start) {
+    public void start(PackagedNode node, Runnable start) {
         // a running process can have loaded an earlier library, which must not be overwritten
         Path library = Path.of(file + ".so");
         if (!Files.exists(library)) {
@@ -67,7 +65,7 @@ record SyncStall(Path file) {
     }
 
     /** Returns the result of something that runs while the disk hangs. */
-    <T> T during(Supplier<T> work) {
+    public <T> T during(Supplier<T> work) {
         try {
             Files.createFile(file);
             try {
