@@ -127,6 +127,11 @@ export interface ChangeRelease {
     reason?: string;
 }
 
+/** A request to change how long old versions stay readable. */
+export interface ChangeRetention {
+    days: number;
+}
+
 /** A request to change a schema. */
 export interface ChangeSchema {
     /** The text of a .pg file */
@@ -161,6 +166,8 @@ export interface CloseReview {
 export interface Cluster {
     id: string;
     members: Member[];
+    /** How long old versions stay readable */
+    retentionDays: number;
 }
 
 /** A column's name and its Cypher type; `ANY` when its values have several. */
@@ -1148,6 +1155,8 @@ export interface Replica {
     behind?: number;
     /** The approximate size of the member's storage for all groups */
     bytes?: number;
+    /** How far the member's wall clock is ahead of the cluster's time */
+    clockOffsetMillis?: number;
 }
 
 /** The resolution of one conflict. */

@@ -3,6 +3,7 @@ package dev.hedgerow.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class ServerCertificateTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
     private static final InstanceId NODE = new InstanceId("in_" + "0".repeat(26));
 
-    private final CertificateAuthority authority = CertificateAuthority.create("test", NOW);
+    private final CertificateAuthority authority = CertificateAuthority.create("test");
     @TempDir private Path folder;
 
     private X509Certificate issued(KeyPair keys, Duration valid) {
