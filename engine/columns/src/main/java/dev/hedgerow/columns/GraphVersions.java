@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -12,14 +13,17 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link VersionReader} builds and derives the versions.
  */
 public final class GraphVersions {
+    private static final int SCANS_MAX = 2;
+    private static final int SMALL_SHARE = 64;
+
+    private final Semaphore smallScans = new Semaphore(SCANS_MAX);
+    private final Semaphore largeScans = new Semaphore(SCANS_MAX);
     private final Clock clock;
     private final long budget;
     private final VersionReader reader;
@@ -79,6 +88,12 @@ public final class GraphVersions {
      *     needs more memory than there is; DEADLINE_EXCEEDED
      */
     public GraphVersion get(Graph graph, ViewAddress at, Deadline deadline) {
+        return get(graph, at, deadline, ResourceAccount.UNLIMITED);
+    }
+
+    /** The same for a query, which gives up its CPU slot while the graph is read from the store. */
+    public GraphVersion get(
+            Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
         Optional<Branch> branch =
                 at instanceof ViewAddress.Head(String name)
                         ? Optional.of(graph.branch(name))
@@ -86,18 +101,35 @@ public final class GraphVersions {
         CommitTimestamp wanted =
                 branch.isPresent() ? graph.head(branch.get().name()) : CommitTimestamp.ZERO;
         var key = new Key(graph.id(), at.toString());
-        Claim claim = claim(key, branch, wanted, deadline);
+        Claim claim = claim(key, branch, wanted);
+        while (claim == null) {
+            var _ = account.offCpu(() -> awaitIdle(key, deadline));
+            claim = claim(key, branch, wanted);
+        }
         if (claim.current() != null) {
             return claim.current();
         }
         Entry entry = claim.entry();
-        GraphVersion made = null;
+        Optional<GraphVersion> derived;
         try {
-            made = next(graph, at, branch, entry);
-            return made;
-        } finally {
-            release(key, entry, branch, made);
+            derived = branch.flatMap(each -> derive(graph, each, entry));
+        } catch (RuntimeException | Error e) {
+            release(key, entry, branch, null);
+            throw e;
         }
+        if (derived.isPresent()) {
+            release(key, entry, branch, derived.get());
+            return derived.get();
+        }
+        return account.offCpu(() -> {
+            GraphVersion built = null;
+            try {
+                built = build(graph, at, deadline);
+                return built;
+            } finally {
+                release(key, entry, branch, built);
+            }
+        });
     }
 
     /**
@@ -144,27 +176,42 @@ public final class GraphVersions {
      */
     private record Claim(Entry entry, @Nullable GraphVersion current) {}
 
-    private Claim claim(
-            Key key, Optional<Branch> branch, CommitTimestamp wanted, Deadline deadline) {
+    /** Null while another thread renews the entry. */
+    private @Nullable Claim claim(Key key, Optional<Branch> branch, CommitTimestamp wanted) {
         lock.lock();
         try {
-            while (true) {
-                Entry entry = entries.computeIfAbsent(key, _ -> new Entry());
-                if (entry.version != null && reader.dropIfDamaged(entry.version)) {
-                    entry.version = null;
-                }
-                GraphVersion version = entry.version;
-                boolean current =
-                        version != null
-                                && sameBranch(entry.branch, branch)
-                                && !wanted.isAfter(version.commit());
-                if (current) {
-                    return new Claim(entry, version);
-                }
-                if (!entry.busy) {
-                    entry.busy = true;
-                    return new Claim(entry, null);
-                }
+            Entry entry = entries.computeIfAbsent(key, _ -> new Entry());
+            if (entry.version != null && reader.dropIfDamaged(entry.version)) {
+                entry.version = null;
+            }
+            GraphVersion version = entry.version;
+            if (version != null
+                    && sameBranch(entry.branch, branch)
+                    && !wanted.isAfter(version.commit())) {
+                return new Claim(entry, version);
+            }
+            if (entry.busy) {
+                return null;
+            }
+            entry.busy = true;
+            return new Claim(entry, null);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean awaitIdle(Key key, Deadline deadline) {
+        await(() -> !(entries.get(key) instanceof Entry entry && entry.busy), deadline);
+        return true;
+    }
+
+    /**
+     * @param condition is tested under the lock
+     */
+    private void await(BooleanSupplier condition, Deadline deadline) {
+        lock.lock();
+        try {
+            while (!condition.getAsBoolean()) {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.DEADLINE_EXCEEDED,
@@ -182,15 +229,12 @@ public final class GraphVersions {
         return known.map(Branch::created).equals(now.map(Branch::created));
     }
 
-    private GraphVersion next(Graph graph, ViewAddress at, Optional<Branch> branch, Entry entry) {
-        if (branch.isEmpty()) {
-            return build(graph, at);
-        }
+    private Optional<GraphVersion> derive(Graph graph, Branch branch, Entry entry) {
         GraphVersion base =
-                sameBranch(entry.branch, branch) && entry.version != null
+                sameBranch(entry.branch, Optional.of(branch)) && entry.version != null
                         ? entry.version
-                        : inherited(graph.id(), branch.get());
-        return reader.derive(graph, branch.get(), base).orElseGet(() -> build(graph, at));
+                        : inherited(graph.id(), branch);
+        return reader.derive(graph, branch, base);
     }
 
     /** A version of the parent that has nothing which the branch does not have. */
@@ -201,11 +245,27 @@ public final class GraphVersions {
                 .orElse(null);
     }
 
-    private GraphVersion build(Graph graph, ViewAddress at) {
+    private GraphVersion build(Graph graph, ViewAddress at, Deadline deadline) {
         try (GraphView view = graph.view(at)) {
             return peek(graph.id(), view.address().branch())
                     .filter(version -> version.commit().equals(view.commit()))
-                    .orElseGet(() -> reader.build(graph, view));
+                    .orElseGet(() -> scan(graph, view, deadline));
+        }
+    }
+
+    /**
+     * Few scans run at a time, because their memory is not in the budget yet. Small ones have their
+     * own queue.
+     */
+    private GraphVersion scan(Graph graph, GraphView view, Deadline deadline) {
+        Semaphore permits =
+                TableBuilder.estimate(view) > budget / SMALL_SHARE ? largeScans : smallScans;
+        await(permits::tryAcquire, deadline);
+        try {
+            return reader.build(graph, view);
+        } finally {
+            // the release of the entry wakes the waiters
+            permits.release();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,6 +20,14 @@ public final class Cypher {
 
     private static final String TYPICAL =
             "MATCH (a {b: 1})-[c]->(d) WHERE a.b > 1 RETURN count(*) AS e ORDER BY e LIMIT 1";
+
+    /**
+     * About the bytes of the parse tree for each character, and for the most tokens that a query
+     * can have.
+     */
+    private static final int TREE_BYTES = 64;
+
+    private static final long TREE_BYTES_MAX = 32 << 20;
 
     private final Environment environment;
     private final Procedures procedures;
@@ -59,7 +68,8 @@ public final class Cypher {
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID with the place of the error
      */
     public PreparedQuery prepare(String text, GraphData graph) {
-        return prepare(text, graph, environment.clock().deadline(PREPARATION));
+        return prepare(
+                text, graph, environment.clock().deadline(PREPARATION), ResourceAccount.UNLIMITED);
     }
 
     /**
@@ -68,8 +78,13 @@ public final class Cypher {
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID with the place of the error;
      *     DEADLINE_EXCEEDED; CANCELLED
      */
-    public PreparedQuery prepare(String text, GraphData graph, Deadline deadline) {
-        var budget = new Budget(environment.clock(), deadline, Long.MAX_VALUE);
+    public PreparedQuery prepare(
+            String text, GraphData graph, Deadline deadline, ResourceAccount account) {
+        var budget =
+                new Budget(
+                        environment.clock(), deadline, Long.MAX_VALUE, new Cancellation(), account);
+        long treeBytes = Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());
+        account.reserve(treeBytes);
         try {
             QueryMode.Text parts = QueryMode.of(text);
             Query query = CypherParser.parse(parts.query(), budget);
@@ -80,6 +95,8 @@ public final class Cypher {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
             throw CypherError.placed(e, Position.START);
+        } finally {
+            account.release(treeBytes);
         }
     }
 }

@@ -80,7 +80,8 @@ public final class PreparedQuery {
                         environment.clock(),
                         environment.clock().deadline(limits.timeout()),
                         limits.maxBytes(),
-                        limits.cancellation());
+                        limits.cancellation(),
+                        limits.account());
         var context = new CallContext(budget, environment.clock(), environment.random());
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         var execution = new Execution(graph, parameters, context, planned.layout());
@@ -92,6 +93,7 @@ public final class PreparedQuery {
         } else {
             execute(execution, sink);
         }
+        budget.close();
         return budget.peak();
     }
 

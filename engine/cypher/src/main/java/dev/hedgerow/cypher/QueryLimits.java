@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 
 /**
@@ -8,11 +9,13 @@ import java.time.Duration;
  * @param timeout after which it fails, from one millisecond to one day
  * @param maxBytes memory for rows and lists that the query keeps, about
  * @param cancellation ends the query when it is requested
+ * @param account shares memory and CPU with other queries
  */
-public record QueryLimits(Duration timeout, long maxBytes, Cancellation cancellation) {
-    /** Limits of a query that nothing cancels. */
+public record QueryLimits(
+        Duration timeout, long maxBytes, Cancellation cancellation, ResourceAccount account) {
+    /** Limits of a query that nothing cancels or competes with. */
     public QueryLimits(Duration timeout, long maxBytes) {
-        this(timeout, maxBytes, new Cancellation());
+        this(timeout, maxBytes, new Cancellation(), ResourceAccount.UNLIMITED);
     }
 
     public QueryLimits {

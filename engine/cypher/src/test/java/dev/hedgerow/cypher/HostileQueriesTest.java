@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -259,7 +260,7 @@ class HostileQueriesTest {
         clock.reset();
         Deadline deadline = clock.deadline(timeout);
         try {
-            PreparedQuery query = cypher.prepare(text, on, deadline);
+            PreparedQuery query = cypher.prepare(text, on, deadline, ResourceAccount.UNLIMITED);
             Duration left = deadline.left(clock);
             var limits = new QueryLimits(left.toMillis() < 1 ? Duration.ofMillis(1) : left, MEMORY);
             query.run(on, new LinkedHashMap<>(), limits, _ -> true);

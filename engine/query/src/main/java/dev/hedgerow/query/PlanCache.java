@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ResourceAccount;
 
 /**
  * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of the
@@ -29,15 +30,20 @@ final class PlanCache {
         this.cypher = cypher;
     }
 
-    PreparedQuery prepare(GraphId graph, GraphVersion version, String text, Deadline deadline) {
+    PreparedQuery prepare(
+            GraphId graph,
+            GraphVersion version,
+            String text,
+            Deadline deadline,
+            ResourceAccount account) {
         if (version.schema().version() == MergedVersion.PRIVATE_SCHEMA) {
-            return cypher.prepare(text, version.data(), deadline);
+            return cypher.prepare(text, version.data(), deadline, account);
         }
         int digits = Long.toString(version.count()).length();
         var key = new Key(graph, version.schema().version(), digits, text);
         PreparedQuery plan = plans.getIfPresent(key);
         if (plan == null) {
-            plan = cypher.prepare(text, version.data(), deadline);
+            plan = cypher.prepare(text, version.data(), deadline, account);
             if (text.length() <= TEXT_MAX) {
                 plans.put(key, plan);
             }

@@ -13,14 +13,17 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Runs Cypher on any branch, commit or time. Each query reads one snapshot, which includes every
@@ -39,6 +42,7 @@ public final class Queries {
     private final RunningQueries running;
     private final SlowQueryLog slow;
     private final QueryExecutor executor;
+    private final WorkScheduler scheduler;
     private final Clock clock;
 
     /**
@@ -46,7 +50,8 @@ public final class Queries {
      *
      * @param bytes memory for graphs
      * @param files folder for graphs that need more memory; without it, they are refused
-     * @param workingBytes memory for the rows that one query keeps
+     * @param workingBytes memory for the rows that all queries and imports keep; a token can use
+     *     half
      * @param parallel queries that run at the same time
      * @param slow queries that take longer are logged
      */
@@ -72,7 +77,9 @@ public final class Queries {
         this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
-        this.executor = new QueryExecutor(versions, releases, running, slow, settings, environment);
+        this.scheduler = new WorkScheduler(clock, settings.parallel(), settings.workingBytes());
+        this.executor =
+                new QueryExecutor(versions, releases, running, slow, scheduler, environment);
     }
 
     public Releases releases() {
@@ -123,8 +130,8 @@ public final class Queries {
     }
 
     /** Finds problems in the text of a query, without running it. */
-    public QueryCheck check(Graph graph, ViewAddress at, String cypher) {
-        return executor.check(graph, at, cypher);
+    public QueryCheck check(Graph graph, ViewAddress at, String cypher, String owner) {
+        return executor.check(graph, at, cypher, owner);
     }
 
     /**
@@ -178,6 +185,38 @@ public final class Queries {
     /** Whether a query has rows on the second version. It ends at the first one. */
     public boolean hasRows(Graph graph, Comparison.Versions versions, QueryRequest request) {
         return executor.hasRows(graph, versions.to(), request);
+    }
+
+    /**
+     * Runs other long work, such as an import, with the CPU slots and the working memory of
+     * queries.
+     *
+     * @param owner the token that it counts against
+     * @throws HedgerowException DEADLINE_EXCEEDED if it still needs a slot after the timeout;
+     *     OVERLOADED
+     */
+    public <T> T admit(String owner, Duration timeout, Function<ResourceAccount, T> work) {
+        return scheduler.run(owner, "", clock.deadline(timeout), work);
+    }
+
+    /** Like {@link #admit} for work that takes no CPU slot, because it mostly waits for I/O. */
+    public <T> T withMemory(String owner, Function<ResourceAccount, T> work) {
+        return scheduler.runWithoutSlot(owner, work);
+    }
+
+    /**
+     * The load of queries and imports.
+     *
+     * @param bytes the working memory in use
+     * @param share the most working memory of one token
+     * @param waiting for a CPU slot
+     * @param stalled for how long some have waited without any getting a slot
+     */
+    public record Load(long bytes, long share, int waiting, Duration stalled) {}
+
+    public Load load() {
+        return new Load(
+                scheduler.used(), scheduler.share(), scheduler.waiting(), scheduler.stalled());
     }
 
     /** The queries that run now. */

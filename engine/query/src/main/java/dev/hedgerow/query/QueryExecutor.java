@@ -20,6 +20,8 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.compare.ResultComparison;
 import java.time.Duration;
@@ -47,18 +49,17 @@ final class QueryExecutor {
     private final RunningQueries running;
     private final Cypher cypher;
     private final PlanCache plans;
-    private final QuerySlots slots;
+    private final WorkScheduler scheduler;
     private final SlowQueryLog log;
     private final Environment environment;
     private final Clock clock;
-    private final long workingBytes;
 
     QueryExecutor(
             GraphVersions versions,
             Releases releases,
             RunningQueries running,
             SlowQueryLog log,
-            Queries.Settings settings,
+            WorkScheduler scheduler,
             Environment environment) {
         this.versions = versions;
         this.releases = releases;
@@ -66,10 +67,9 @@ final class QueryExecutor {
         this.cypher = new Cypher(environment);
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
-        this.slots = new QuerySlots(clock, settings.parallel());
+        this.scheduler = scheduler;
         this.log = log;
         this.environment = environment;
-        this.workingBytes = settings.workingBytes();
     }
 
     /** A request with its deadline, the way to cancel it, and its measurements. */
@@ -79,11 +79,20 @@ final class QueryExecutor {
             QueryRequest request,
             Deadline deadline,
             Cancellation cancellation,
-            SlowQueryLog.Entry log) {
-        /** Queries of one graph wait for each other. */
-        String group() {
-            return graph.entry().tenant() + "/" + graph.id();
+            SlowQueryLog.Entry log,
+            ResourceAccount account) {
+        Call with(Cancellation other, SlowQueryLog.Entry measured, ResourceAccount admitted) {
+            return new Call(graph, at, request, deadline, other, measured, admitted);
         }
+    }
+
+    /** Runs work when the call gets a slot. The work gets the call with its account. */
+    private <T> T admitted(Call call, Function<Call, T> work) {
+        return scheduler.run(
+                call.request().owner(),
+                call.graph().id().value(),
+                call.deadline(),
+                account -> work.apply(call.with(call.cancellation(), call.log(), account)));
     }
 
     private Call call(
@@ -98,7 +107,8 @@ final class QueryExecutor {
             Cancellation cancellation,
             SlowQueryLog.Entry measured) {
         Deadline deadline = clock.deadline(request.limits().timeout());
-        return new Call(graph, at, request, deadline, cancellation, measured);
+        return new Call(
+                graph, at, request, deadline, cancellation, measured, ResourceAccount.UNLIMITED);
     }
 
     QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
@@ -122,7 +132,7 @@ final class QueryExecutor {
             if (attempt > 0) {
                 backOff(attempt, call.deadline());
             }
-            Result result = slots.run(call.group(), call.deadline(), _ -> execute(call, access));
+            Result result = admitted(call, each -> execute(each, access));
             Optional<QueryAnswer> answer =
                     switch (result) {
                         case Result.Answer(QueryAnswer found) -> Optional.of(found);
@@ -159,7 +169,7 @@ final class QueryExecutor {
             return update(call, access);
         }
         requireCommit(version, call.request().minCommit());
-        var rows = new ResultRows(call.request().limits(), false);
+        var rows = new ResultRows(call.request().limits(), false, call.account());
         return new Result.Answer(run(call, query, version, version.data(), rows));
     }
 
@@ -176,10 +186,10 @@ final class QueryExecutor {
                     Failure.INVALID_REQUEST, "A query on the preview of a merge cannot change it.");
         }
         WriteAccess.Author author = access.allow(branch);
-        GraphVersion version = versions.get(call.graph(), call.at(), call.deadline());
+        GraphVersion version = version(call, call.at());
         requireCommit(version, request.minCommit());
         PreparedQuery query = prepare(call, version);
-        var rows = new ResultRows(request.limits(), true);
+        var rows = new ResultRows(request.limits(), true, call.account());
         Optional<WriteOutcome.Committed> earlier =
                 author.idempotencyKey()
                         .flatMap(key -> call.graph().replay(key, branch, Update.text(request)));
@@ -194,14 +204,12 @@ final class QueryExecutor {
     }
 
     /** Texts that are still being written are checked, so no plan is kept. */
-    QueryCheck check(Graph graph, ViewAddress at, String text) {
+    QueryCheck check(Graph graph, ViewAddress at, String text, String owner) {
         var limits = QueryRequest.Limits.INTERACTIVE.withTimeout(CHECK_MAX);
-        var request = new QueryRequest(text, Map.of(), Optional.empty(), limits);
-        Call call = call(graph, at, request, new Cancellation());
-        return slots.run(
-                call.group(),
-                call.deadline(),
-                _ -> {
+        var request = new QueryRequest(text, Map.of(), Optional.empty(), limits).chargedTo(owner);
+        return admitted(
+                call(graph, at, request, new Cancellation()),
+                call -> {
                     List<String> parameters = List.of();
                     try {
                         parameters = cypher.parameters(text);
@@ -209,7 +217,12 @@ final class QueryExecutor {
                                 prepare(
                                         call,
                                         version(call),
-                                        each -> cypher.prepare(text, each.data(), call.deadline()));
+                                        each ->
+                                                cypher.prepare(
+                                                        text,
+                                                        each.data(),
+                                                        call.deadline(),
+                                                        call.account()));
                         return new QueryCheck(
                                 query.columns(), parameters, query.isUpdate(), List.of());
                     } catch (HedgerowException e) {
@@ -221,7 +234,8 @@ final class QueryExecutor {
 
     private PreparedQuery prepare(Call call, GraphVersion version) {
         String text = call.request().cypher();
-        PreparedQuery query = plans.prepare(call.graph().id(), version, text, call.deadline());
+        PreparedQuery query =
+                plans.prepare(call.graph().id(), version, text, call.deadline(), call.account());
         call.log().planned(query);
         return query;
     }
@@ -238,8 +252,7 @@ final class QueryExecutor {
                     || call.graph().branch(branch).schemaVersion() == read.schema().version()) {
                 throw e;
             }
-            PreparedQuery atHead =
-                    planner.apply(versions.get(call.graph(), call.at(), call.deadline()));
+            PreparedQuery atHead = planner.apply(version(call, call.at()));
             if (!atHead.isUpdate()) {
                 throw e;
             }
@@ -251,14 +264,22 @@ final class QueryExecutor {
         if (call.request().merged().isPresent()) {
             return merged(call, call.request().merged().get());
         }
-        return releases.read(
-                call.graph(), call.at(), at -> versions.get(call.graph(), at, call.deadline()));
+        return releases.read(call.graph(), call.at(), at -> version(call, at));
+    }
+
+    private GraphVersion version(Call call, ViewAddress at) {
+        return versions.get(call.graph(), at, call.deadline(), call.account());
     }
 
     private GraphVersion merged(Call call, String from) {
         if (call.at() instanceof ViewAddress.Head(String into)) {
             MergedVersion merged =
-                    versions.merged(call.graph(), MergeRequest.of(from, into, ""), call.deadline());
+                    call.account()
+                            .offCpu(() ->
+                                    versions.merged(
+                                            call.graph(),
+                                            MergeRequest.of(from, into, ""),
+                                            call.deadline()));
             long conflicts = merged.preview().inConflict();
             if (conflicts > 0) {
                 throw HedgerowException.of(
@@ -298,27 +319,24 @@ final class QueryExecutor {
         return new Comparison.Versions(before, merged.result(), Optional.of(merged.preview()));
     }
 
-    /** Runs a query that only reads, on a version that stays the same. Returns its columns. */
-    private List<String> run(
-            Graph graph,
-            GraphVersion version,
-            QueryRequest request,
-            SlowQueryLog.Entry measured,
-            RowSink rows) {
-        try (var entry = running.begin(graph, request)) {
+    /** Runs work with one query that only reads, on versions that stay the same. */
+    private <T> T pinned(
+            Graph graph, GraphVersion version, QueryRequest request, Function<Call, T> work) {
+        try (var entry = running.begin(graph, request);
+                var measured = log.begin(graph, request)) {
             var at = new ViewAddress.AtCommit(version.commit());
-            Call call = call(graph, at, request, entry.cancellation(), measured);
-            return slots.run(
-                    call.group(),
-                    call.deadline(),
-                    _ -> {
-                        PreparedQuery query = prepareRead(call, version);
-                        measured.used(
-                                query.measure(
-                                        version.data(), request.parameters(), limits(call), rows));
-                        return query.columns();
-                    });
+            return admitted(call(graph, at, request, entry.cancellation(), measured), work);
         }
+    }
+
+    /** Returns the columns. */
+    private List<String> read(Call call, GraphVersion version, RowSink rows) {
+        PreparedQuery query = prepareRead(call, version);
+        call.log()
+                .used(
+                        query.measure(
+                                version.data(), call.request().parameters(), limits(call), rows));
+        return query.columns();
     }
 
     private PreparedQuery prepareRead(Call call, GraphVersion version) {
@@ -332,19 +350,17 @@ final class QueryExecutor {
     }
 
     void requireRead(Graph graph, ViewAddress at, QueryRequest request) {
-        Call call = call(graph, at, request, new Cancellation());
         var _ =
-                slots.run(
-                        call.group(),
-                        call.deadline(),
-                        _ -> prepareRead(call, versions.get(graph, at, call.deadline())));
+                admitted(
+                        call(graph, at, request, new Cancellation()),
+                        call -> prepareRead(call, version(call, at)));
     }
 
     boolean isValid(Graph graph, GraphVersion version, QueryRequest request) {
         var at = new ViewAddress.AtCommit(version.commit());
         Call call = call(graph, at, request, new Cancellation());
         try {
-            var _ = slots.run(call.group(), call.deadline(), _ -> prepareRead(call, version));
+            var _ = admitted(call, each -> prepareRead(each, version));
             return true;
         } catch (HedgerowException e) {
             if (e.failure() == Failure.CYPHER_INVALID) {
@@ -355,24 +371,35 @@ final class QueryExecutor {
     }
 
     boolean hasRows(Graph graph, GraphVersion version, QueryRequest request) {
-        var rows = new ResultRows(request.limits().withMaxRows(1), false);
-        try (var measured = log.begin(graph, request)) {
-            var _ = run(graph, version, request, measured, rows);
-            measured.ended(rows.rows().size());
-            return !rows.rows().isEmpty();
-        }
+        return pinned(
+                graph,
+                version,
+                request,
+                call -> {
+                    var rows =
+                            new ResultRows(request.limits().withMaxRows(1), false, call.account());
+                    var _ = read(call, version, rows);
+                    call.log().ended(rows.rows().size());
+                    // a row can be too large to be kept
+                    return !rows.rows().isEmpty() || rows.isTruncated();
+                });
     }
 
     Comparison compare(Graph graph, Comparison.Versions versions, QueryRequest request, int limit) {
+        var both = request.limits().withTimeout(request.limits().timeout().multipliedBy(2));
+        var longer =
+                new QueryRequest(request.cypher(), request.parameters(), Optional.empty(), both)
+                        .chargedTo(request.owner());
+        return pinned(graph, versions.to(), longer, call -> compare(call, versions, limit));
+    }
+
+    private Comparison compare(Call call, Comparison.Versions versions, int limit) {
         long begun = clock.nanos();
-        var from = new CountedRows();
-        var to = new CountedRows();
-        List<String> columns;
-        try (var measured = log.begin(graph, request)) {
-            var _ = run(graph, versions.from(), request, measured, from);
-            columns = run(graph, versions.to(), request, measured, to);
-            measured.ended(from.count() + to.count());
-        }
+        var from = new CountedRows(call.account());
+        var to = new CountedRows(call.account());
+        var _ = read(call, versions.from(), from);
+        List<String> columns = read(call, versions.to(), to);
+        call.log().ended(from.count() + to.count());
         Comparison.Difference difference = ResultComparison.of(from, to, limit);
         Comparison.Counts counts = difference.counts();
         boolean truncated =
@@ -392,8 +419,9 @@ final class QueryExecutor {
         Duration left = call.deadline().left(clock);
         return new QueryLimits(
                 left.toMillis() < 1 ? Duration.ofMillis(1) : left,
-                workingBytes,
-                call.cancellation());
+                scheduler.share(),
+                call.cancellation(),
+                call.account());
     }
 
     private QueryAnswer run(
@@ -415,12 +443,9 @@ final class QueryExecutor {
     }
 
     Optional<QueryStream> stream(Graph graph, ViewAddress at, QueryRequest request) {
-        var cancellation = new Cancellation();
-        Call call = call(graph, at, request, cancellation);
-        return slots.run(
-                call.group(),
-                call.deadline(),
-                _ -> {
+        return admitted(
+                call(graph, at, request, new Cancellation()),
+                call -> {
                     GraphVersion version = version(call);
                     PreparedQuery query = prepare(call, version, each -> prepare(call, each));
                     if (query.isUpdate()) {
@@ -444,22 +469,16 @@ final class QueryExecutor {
         try (var entry = running.begin(prepared.graph(), prepared.request());
                 var measured = log.begin(prepared.graph(), prepared.request())) {
             measured.planned(query);
-            Call call =
-                    new Call(
-                            prepared.graph(),
-                            prepared.at(),
-                            prepared.request(),
-                            prepared.deadline(),
-                            entry.cancellation(),
-                            measured);
             StreamedRows rows =
-                    slots.run(
-                            call.group(),
-                            call.deadline(),
-                            slot -> {
+                    admitted(
+                            prepared.with(
+                                    entry.cancellation(), measured, ResourceAccount.UNLIMITED),
+                            call -> {
                                 var streamed =
                                         new StreamedRows(
-                                                slot, call.request().limits().maxRows(), sink);
+                                                call.account(),
+                                                call.request().limits().maxRows(),
+                                                sink);
                                 measured.used(
                                         query.measure(
                                                 version.data(),

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param minCommit a commit that the result has to contain
  * @param merged a branch; the query then sees the state after a merge of it, which is not stored
  * @param id names the query for {@link RunningQueries#cancel}; chosen here if empty
+ * @param owner the token whose share of memory and CPU it uses; empty for the node itself
  */
 public record QueryRequest(
         String cypher,
@@ -21,7 +22,8 @@ public record QueryRequest(
         Optional<CommitTimestamp> minCommit,
         Limits limits,
         Optional<String> merged,
-        Optional<String> id) {
+        Optional<String> id,
+        String owner) {
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryRequest(
             String cypher,
@@ -29,13 +31,15 @@ public record QueryRequest(
             Optional<CommitTimestamp> minCommit,
             Limits limits,
             Optional<String> merged,
-            Optional<String> id) {
+            Optional<String> id,
+            String owner) {
         this.cypher = cypher;
         this.parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
         this.minCommit = minCommit;
         this.limits = limits;
         this.merged = merged;
         this.id = id;
+        this.owner = owner;
     }
 
     /** A query without an id. */
@@ -44,17 +48,22 @@ public record QueryRequest(
             Map<String, @Nullable Object> parameters,
             Optional<CommitTimestamp> minCommit,
             Limits limits) {
-        this(cypher, parameters, minCommit, limits, Optional.empty(), Optional.empty());
+        this(cypher, parameters, minCommit, limits, Optional.empty(), Optional.empty(), "");
     }
 
     /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {
-        return new QueryRequest(cypher, parameters, minCommit, limits, merged, name);
+        return new QueryRequest(cypher, parameters, minCommit, limits, merged, name, owner);
     }
 
     /** The same query on the state after a merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
-        return new QueryRequest(cypher, parameters, minCommit, limits, branch, id);
+        return new QueryRequest(cypher, parameters, minCommit, limits, branch, id, owner);
+    }
+
+    /** The same query at the expense of a token. */
+    public QueryRequest chargedTo(String token) {
+        return new QueryRequest(cypher, parameters, minCommit, limits, merged, id, token);
     }
 
     /**

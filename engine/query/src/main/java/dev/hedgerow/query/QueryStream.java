@@ -34,6 +34,10 @@ public final class QueryStream {
             bytes += ValueSizes.of(row);
         }
 
+        long bytes() {
+            return bytes;
+        }
+
         boolean isFull() {
             return rows.size() >= PAGE_ROWS || bytes >= PAGE_BYTES;
         }

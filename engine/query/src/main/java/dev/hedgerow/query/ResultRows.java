@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ResultRows implements RowSink {
     private final QueryRequest.Limits limits;
     private final boolean all;
+    private final ResourceAccount account;
     private final List<List<@Nullable Object>> rows = new ArrayList<>();
     private long bytes;
     private boolean truncated;
@@ -18,7 +20,8 @@ final class ResultRows implements RowSink {
      * @param all whether the query has to go on after the last row that is kept, because it changes
      *     the graph
      */
-    ResultRows(QueryRequest.Limits limits, boolean all) {
+    ResultRows(QueryRequest.Limits limits, boolean all, ResourceAccount account) {
+        this.account = account;
         this.limits = limits;
         this.all = all;
     }
@@ -28,11 +31,13 @@ final class ResultRows implements RowSink {
         if (truncated) {
             return all;
         }
-        bytes += ValueSizes.of(values);
+        long size = ValueSizes.of(values);
+        bytes += size;
         if (rows.size() == limits.maxRows() || bytes > limits.maxBytes()) {
             truncated = true;
             return all;
         }
+        account.reserve(size);
         rows.add(values);
         return true;
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.RowSink;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * one.
  */
 final class StreamedRows implements RowSink {
-    private final QuerySlots.Slot slot;
+    private final ResourceAccount account;
     private final long max;
     private final Consumer<QueryStream.Page> sink;
     private QueryStream.Page page = new QueryStream.Page();
@@ -20,8 +21,8 @@ final class StreamedRows implements RowSink {
     /**
      * @param max rows, after which the result is cut
      */
-    StreamedRows(QuerySlots.Slot slot, long max, Consumer<QueryStream.Page> sink) {
-        this.slot = slot;
+    StreamedRows(ResourceAccount account, long max, Consumer<QueryStream.Page> sink) {
+        this.account = account;
         this.max = max;
         this.sink = sink;
     }
@@ -44,7 +45,14 @@ final class StreamedRows implements RowSink {
     void send() {
         QueryStream.Page full = page;
         page = new QueryStream.Page();
-        slot.lend(() -> sink.accept(full));
+        // the rows stay until the client has read them
+        account.reserve(full.bytes());
+        var _ =
+                account.offCpu(() -> {
+                    sink.accept(full);
+                    return full;
+                });
+        account.release(full.bytes());
     }
 
     long count() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
@@ -32,7 +33,7 @@ class ParquetTest {
         var resource = "people-%s.parquet".formatted(compression);
         Path file =
                 Path.of(Objects.requireNonNull(ParquetTest.class.getResource(resource)).toURI());
-        try (RowSource rows = Parquet.open(file, Parquet.Memory.ofProcess())) {
+        try (RowSource rows = Parquet.open(file, ResourceAccount.UNLIMITED)) {
             assertThat(rows.next().orElseThrow())
                     .isInstanceOfSatisfying(
                             Row.NodeRow.class,
@@ -65,7 +66,7 @@ class ParquetTest {
     void damagedFileIsNamed() throws IOException {
         Path file = Files.writeString(folder.resolve("people.parquet"), "id,name\n1,Ann\n");
 
-        assertThatThrownBy(() -> Parquet.open(file, Parquet.Memory.ofProcess()))
+        assertThatThrownBy(() -> Parquet.open(file, ResourceAccount.UNLIMITED))
                 .isInstanceOf(HedgerowException.class)
                 .hasMessageContaining("Cannot read " + file + " as a Parquet file");
     }
@@ -76,7 +77,7 @@ class ParquetTest {
         }
     }
 
-    private int rows(byte[] content, Parquet.Memory memory) throws IOException {
+    private int rows(byte[] content, ResourceAccount memory) throws IOException {
         int count = 0;
         try (RowSource rows =
                 Parquet.open(Files.write(folder.resolve("a.parquet"), content), memory)) {
@@ -92,7 +93,7 @@ class ParquetTest {
         byte[] content = bytes("checksum.parquet");
         content[new String(content, StandardCharsets.ISO_8859_1).indexOf("Ann")] = 'B';
 
-        assertThatThrownBy(() -> rows(content, Parquet.Memory.ofProcess()))
+        assertThatThrownBy(() -> rows(content, ResourceAccount.UNLIMITED))
                 .hasMessageContaining("column 'name': a page has a wrong checksum");
     }
 
@@ -107,13 +108,13 @@ class ParquetTest {
         byte[] intact = bytes(resource);
         byte[] billion = {-1, -1, -1, -1, 3};
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        assertThat(rows(intact, Parquet.Memory.upTo(1 << 20))).isPositive();
+        assertThat(rows(intact, ResourceAccount.upTo(1 << 20))).isPositive();
         for (int at = 0; at + billion.length <= intact.length; at++) {
             byte[] damaged = intact.clone();
             System.arraycopy(billion, 0, damaged, at, billion.length);
             long before = threads.getCurrentThreadAllocatedBytes();
             try {
-                var _ = rows(damaged, Parquet.Memory.upTo(1 << 20));
+                var _ = rows(damaged, ResourceAccount.upTo(1 << 20));
             } catch (HedgerowException e) {
                 assertThat(e.failure()).isIn(Failure.ROWS_INVALID, Failure.LIMIT_EXCEEDED);
             }

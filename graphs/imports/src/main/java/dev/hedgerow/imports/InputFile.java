@@ -6,9 +6,11 @@ import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,6 +55,10 @@ public record InputFile(
     private static final long CHARACTERS_FREE = 1L << 30;
 
     private static final int EXPANSION_MAX = 100;
+
+    /** The bytes for each character of a row, in the buffers that read and write it. */
+    private static final int ROW_COPIES = 6;
+
     private static final int CHARACTERS_PER_REPORT = 8 << 20;
     private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
     private static final int PROBLEMS_MAX = 1000;
@@ -97,11 +103,6 @@ public record InputFile(
          * @param total the size of the file, 0 if it is not known
          */
         void read(String file, long bytes, long total);
-
-        /** Accounts for the memory of one reading of a Parquet file. */
-        default Parquet.Memory memory() {
-            return Parquet.Memory.ofProcess();
-        }
     }
 
     public InputFile {
@@ -173,10 +174,18 @@ public record InputFile(
             long rows = 0;
             long characters = 0;
             long reported = 0;
+            long longest = 0;
+            ResourceAccount account = ImportResources.account();
             long max = Math.max(CHARACTERS_FREE, EXPANSION_MAX * size());
             for (var row = source.next(); row.isPresent(); row = source.next()) {
-                characters +=
+                long length =
                         row.get() instanceof Row.NodeRow values ? characters(values.values()) : 0;
+                if (length > longest) {
+                    account.reserve(ROW_COPIES * (length - longest));
+                    longest = length;
+                }
+                account.checkpoint();
+                characters += length;
                 if (characters > max) {
                     throw HedgerowException.of(
                             Failure.LIMIT_EXCEEDED,
@@ -195,6 +204,7 @@ public record InputFile(
                     default -> {}
                 }
             }
+            account.release(ROW_COPIES * longest);
         }
         if (!problems.isEmpty()) {
             throw HedgerowException.refused(
@@ -229,7 +239,7 @@ public record InputFile(
 
     /** The types that the file declares for exact numbers, by column. */
     Map<String, String> exactTypes() {
-        return isParquet() ? Parquet.exactTypes(path, progress.memory()) : Map.of();
+        return isParquet() ? Parquet.exactTypes(path, ImportResources.account()) : Map.of();
     }
 
     private boolean isParquet() {
@@ -244,7 +254,7 @@ public record InputFile(
         words.addAll(List.of("", DATABASE_NULL));
         var layout = CsvLayout.node(TYPE + "=file").withFile(path).withNullWords(words);
         if (isParquet()) {
-            return Parquet.open(path, progress.memory());
+            return Parquet.open(path, ImportResources.account());
         }
         if (plain.equals(lower)) {
             return json ? JsonObjects.open(path) : Csv.open(layout);

@@ -5,6 +5,7 @@ import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.Hash;
+import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -23,6 +24,9 @@ final class KeyIndex {
     private static final long NEXT = 0;
 
     private static final long NONE = -1;
+
+    /** An entry of a HashMap with two boxed numbers. */
+    private static final int ENTRY_BYTES = 64;
 
     private final Map<String, LongSet> nodes = new HashMap<>();
     private final Map<TableLayout, Map<Long, Long>> repeated = new HashMap<>();
@@ -48,6 +52,9 @@ final class KeyIndex {
                                 .ifPresent(key -> {
                                     long hash = Hash.of(key);
                                     if (!keys.add(hash)) {
+                                        if (!counting.containsKey(hash)) {
+                                            ImportResources.account().reserve(ENTRY_BYTES);
+                                        }
                                         counting.put(
                                                 hash,
                                                 rule == RepeatedKeys.LAST
@@ -59,6 +66,7 @@ final class KeyIndex {
                                     }
                                 }),
                 () -> {});
+        keys.discard();
     }
 
     /** The types of tables that have new rows, and all edge types. */

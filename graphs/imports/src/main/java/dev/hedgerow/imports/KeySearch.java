@@ -156,6 +156,7 @@ final class KeySearch {
                 }
             });
         }
+        trials.forEach(trial -> trial.seen.discard());
         return trials.stream().filter(trial -> trial.unique).map(trial -> trial.key).findFirst();
     }
 
@@ -171,6 +172,7 @@ final class KeySearch {
         void add(List<String> values) {
             if (!seen.add(Hash.of(values))) {
                 unique = false;
+                seen.discard();
                 seen = new LongSet();
             }
         }

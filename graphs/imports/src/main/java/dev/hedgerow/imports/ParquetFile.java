@@ -5,6 +5,7 @@ import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -40,7 +41,7 @@ public final class ParquetFile {
     public List<Path> convert(Path folder) {
         var output = new RowFiles(folder);
         try (output;
-                RowSource rows = Parquet.open(layout.file(), Parquet.Memory.ofProcess())) {
+                RowSource rows = Parquet.open(layout.file(), ImportResources.account())) {
             for (var row = rows.next(); row.isPresent(); row = rows.next()) {
                 if (row.get() instanceof Row.NodeRow values) {
                     output.write(String.valueOf(layout.file().getFileName()), mapped(values));

@@ -24,6 +24,7 @@ import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
+import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Stores;
@@ -293,7 +294,18 @@ public final class Main {
         var routes = new ArrayList<Route>(rest);
         routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
         routes.addAll(
-                new StatusRoutes(this::checks, this::version, meters, world.random()).routes());
+                new StatusRoutes(
+                                new Liveness(
+                                        world,
+                                        () ->
+                                                node.get()
+                                                        .map(Node::queriesStalled)
+                                                        .orElse(Duration.ZERO)),
+                                this::checks,
+                                this::version,
+                                meters,
+                                world.random())
+                        .routes());
         return new Routes(routes);
     }
 

@@ -69,6 +69,9 @@ public final class AccessTokens {
         }
     }
 
+    /** The row of a session has the id of its token after the fields of a token. */
+    private static final int TOKEN_FIELDS = 9;
+
     private final Store store;
     private final Environment environment;
     private final Ids ids;
@@ -155,8 +158,14 @@ public final class AccessTokens {
                             "The access token %s expired at %s; ask for another one"
                                     .formatted(token.id(), end));
                 });
+        Tuple fields = row.orElseThrow().tuple();
         return new Principal(
-                token.id(), token.actor(), token.tenant(), token.right(), token.scope());
+                token.id(),
+                fields.size() > TOKEN_FIELDS ? fields.string(TOKEN_FIELDS) : token.id(),
+                token.actor(),
+                token.tenant(),
+                token.right(),
+                token.scope());
     }
 
     /**
@@ -190,7 +199,7 @@ public final class AccessTokens {
                             now,
                             Optional.of(expires));
             byte[] hash = Digests.sha256(secret);
-            tx.put(SERVICE.key("access", hash), encode(session));
+            tx.put(SERVICE.key("access", hash), encode(session).with(token.id()));
             tx.put(
                     SERVICE.key("session", token.tenant(), token.id(), session.id()),
                     Tuple.of(hash, expires.toEpochMilli()));

@@ -81,7 +81,11 @@ public final class CypherUseCases {
         return new QueryResponse(
                 open.entry().name(),
                 request.at(),
-                queries.run(open, past(open, address), request.query(), access));
+                queries.run(
+                        open,
+                        past(open, address),
+                        request.query().chargedTo(principal.account()),
+                        access));
     }
 
     /** A later commit does not contain one that a restore has dropped. */
@@ -99,7 +103,7 @@ public final class CypherUseCases {
     public QueryCheck check(Principal principal, String graph, String at, String cypher) {
         ViewAddress address = ViewAddress.parse(at);
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
-        return queries.check(open, past(open, address), cypher);
+        return queries.check(open, past(open, address), cypher, principal.account());
     }
 
     /** The beginning of a query, as the message of its commit. */
@@ -127,7 +131,8 @@ public final class CypherUseCases {
         ViewAddress address = ViewAddress.parse(request.at());
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
         requireKept(request);
-        return queries.stream(open, past(open, address), request.query())
+        return queries.stream(
+                        open, past(open, address), request.query().chargedTo(principal.account()))
                 .map(stream -> new QueryRows(open.entry().name(), request.at(), stream));
     }
 

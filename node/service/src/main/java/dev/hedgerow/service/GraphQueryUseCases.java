@@ -134,7 +134,7 @@ public final class GraphQueryUseCases {
             throw invalid("The name of the query is empty");
         }
         var at = new ViewAddress.Head(branch);
-        queries.requireRead(open, at, ReviewEffects.request(query));
+        queries.requireRead(open, at, ReviewEffects.request(principal, query));
         try (GraphView view = open.view(at)) {
             if (GraphQueries.count(view) >= GraphQueries.MAX
                     && GraphQueries.find(view, query.name()).isEmpty()) {
@@ -240,9 +240,12 @@ public final class GraphQueryUseCases {
             Optional<ViewAddress> from,
             Target to) {}
 
-    /** The two versions and the queries to run, with the graph. */
+    /** The two versions and the queries to run, with the caller and the graph. */
     public record ComparisonPlan(
-            Graph graph, Comparison.Versions versions, List<SavedQuery> queries) {
+            Principal principal,
+            Graph graph,
+            Comparison.Versions versions,
+            List<SavedQuery> queries) {
         public ComparisonPlan {
             queries = List.copyOf(queries);
         }
@@ -265,7 +268,8 @@ public final class GraphQueryUseCases {
             address = new ViewAddress.Head(merge.into());
             versions = queries.versions(open, before(request, merge), merge, timeout);
         }
-        return new ComparisonPlan(open, versions, selected(open, address, versions, request));
+        return new ComparisonPlan(
+                principal, open, versions, selected(open, address, versions, request));
     }
 
     private MergeRequest merge(Graph graph, Target target) {
@@ -316,7 +320,11 @@ public final class GraphQueryUseCases {
      * @param limit the maximum number of listed rows of each kind of difference
      */
     public Comparison compare(ComparisonPlan plan, SavedQuery query, int limit) {
-        return queries.compare(plan.graph(), plan.versions(), ReviewEffects.request(query), limit);
+        return queries.compare(
+                plan.graph(),
+                plan.versions(),
+                ReviewEffects.request(plan.principal(), query),
+                limit);
     }
 
     /** A query that does not belong to the graph. */

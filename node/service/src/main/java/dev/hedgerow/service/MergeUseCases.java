@@ -301,7 +301,7 @@ public final class MergeUseCases {
         Review review = gate.review();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Effect effect =
-                    reviews.effect(graph, review, request)
+                    reviews.effect(principal, graph, review, request)
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.BRANCH_NOT_FOUND,

@@ -229,6 +229,7 @@ public final class ReleaseUseCases {
                         .prepare(graph, branch, change.commit(), clock.deadline(PREPARATION));
         List<String> failed =
                 checks.failed(
+                        principal,
                         graph,
                         Optional.of(
                                 queries.versions(

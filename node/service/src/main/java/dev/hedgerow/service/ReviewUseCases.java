@@ -256,7 +256,8 @@ public final class ReviewUseCases {
             return new ReviewDetails(graph, review);
         }
         Map<String, Decision> decisions = decisions(graph, review);
-        return ReviewEffects.available(() -> effect(graph, review, merge(review, decisions)))
+        return ReviewEffects.available(
+                        () -> effect(principal, graph, review, merge(review, decisions)))
                 .map(effect ->
                         new ReviewDetails(
                                 graph.entry().name(),
@@ -284,8 +285,9 @@ public final class ReviewUseCases {
     }
 
     /** What a merge of the review's branches would do now; empty if one of them was deleted. */
-    Optional<MergeUseCases.Effect> effect(Graph graph, Review review, MergeRequest merge) {
-        return effects.of(graph, review.id(), merge);
+    Optional<MergeUseCases.Effect> effect(
+            Principal principal, Graph graph, Review review, MergeRequest merge) {
+        return effects.of(principal, graph, review.id(), merge);
     }
 
     Map<String, Decision> decisions(Graph graph, Review review) {

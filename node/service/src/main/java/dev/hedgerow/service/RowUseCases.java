@@ -20,6 +20,8 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.MatchingRowSearch;
@@ -29,11 +31,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Reads and writes rows in the store. */
 public final class RowUseCases {
     /** How often changes of matching rows search again after other commits. */
     private static final int ATTEMPTS = 10;
+
+    private static final long LOAD_BYTES_MAX = 64 << 20;
+    private static final int LARGE_LOADS = 4;
+    private static final int BUFFER_FACTOR = 4;
+    private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
@@ -138,7 +146,7 @@ public final class RowUseCases {
     /** Loads inputs as one atomic commit. */
     public NamedResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
-        WriteOutcome.Committed committed = open.load(request(principal, load)).orThrow();
+        WriteOutcome.Committed committed = charged(principal, load, open::load).orThrow();
         return new NamedResult(open.entry().name(), load.branch(), committed);
     }
 
@@ -146,17 +154,51 @@ public final class RowUseCases {
     public NamedPreview previewLoad(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
         return new NamedPreview(
-                open.entry().name(), load.branch(), open.previewLoad(request(principal, load)));
+                open.entry().name(), load.branch(), charged(principal, load, open::previewLoad));
     }
 
-    private LoadRequest request(Principal principal, Load load) {
+    /**
+     * Runs a load with working memory for its buffers. They grow with the input until they spill,
+     * and a token can have a few such loads.
+     */
+    private <T> T charged(Principal principal, Load load, Function<LoadRequest, T> work) {
+        Queries queries = serviceDependencies.queries();
+        long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
+        return queries.withMemory(
+                principal.account(),
+                account -> {
+                    long[] reserved = {0};
+                    LoadRequest.Progress progress =
+                            (rows, bytes) -> {
+                                long more = Math.min(max, BUFFER_FACTOR * bytes) - reserved[0];
+                                if (more > 0) {
+                                    account.reserve(more);
+                                    reserved[0] += more;
+                                }
+                                load.progress().at(rows, bytes);
+                            };
+                    return work.apply(request(principal, load, progress));
+                });
+    }
+
+    /**
+     * Runs the analysis of files for an import with the CPU slots and the working memory of
+     * queries.
+     *
+     * @throws HedgerowException OVERLOADED; LIMIT_EXCEEDED; DEADLINE_EXCEEDED
+     */
+    public <T> T analyze(Principal principal, Function<ResourceAccount, T> work) {
+        return serviceDependencies.queries().admit(principal.account(), ANALYSIS_MAX, work);
+    }
+
+    private LoadRequest request(Principal principal, Load load, LoadRequest.Progress progress) {
         return new LoadRequest(
                         load.branch(),
                         load.sources(),
                         load.message(),
                         principal.actor(),
                         idempotency(principal, load.key()),
-                        load.progress())
+                        progress)
                 .mode(load.mode());
     }
 

@@ -41,6 +41,14 @@ public interface Reader {
         return () -> new Pages(this, range);
     }
 
+    /** Virtual threads are not preempted, so a few long scans would occupy all carriers. */
+    @SuppressWarnings("ThreadPriorityCheck")
+    static void yieldBetweenPages() {
+        if (Thread.currentThread().isVirtual()) {
+            Thread.yield();
+        }
+    }
+
     /** The direction of a scan. */
     enum Direction {
         ASCENDING,
@@ -100,6 +108,9 @@ public interface Reader {
             if (!page.hasNext() && !last) {
                 List<Entry> next = reader.scan(rest, PAGE, Direction.ASCENDING);
                 last = next.size() < PAGE;
+                if (!last) {
+                    yieldBetweenPages();
+                }
                 if (!next.isEmpty()) {
                     rest = rest.after(next.getLast().key());
                 }

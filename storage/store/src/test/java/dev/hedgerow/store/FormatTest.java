@@ -104,7 +104,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 4".formatted(format))
+                        "has format %d, and this release reads format 5".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

@@ -85,7 +85,8 @@ final class BoundariesTest {
     static final ArchRule CODE_LOGS_THROUGH_SYSTEM_LOGGER =
             noClasses()
                     .that()
-                    .haveNameNotMatching("dev.hedgerow.(server.node.Logs([$].*)?|kernel.LogLevels)")
+                    .haveNameNotMatching(
+                            "dev.hedgerow.(server.node.Logs([$].*)?|simulation.LogLevels|bench.cluster.MemberMain)")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("java.util.logging..", "org.slf4j..")

@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.kernel.LogLevels;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;

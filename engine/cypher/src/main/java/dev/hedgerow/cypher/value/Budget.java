@@ -6,13 +6,15 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resource limits of one query: its deadline, and the memory for buffered rows. Cancellation is
- * cooperative: every loop whose length depends on the data calls {@link #step()}.
+ * The resource limits of one query: its deadline, and the memory for buffered rows. Cancellation
+ * and preemption are cooperative: every loop whose length depends on the data calls {@link
+ * #step()}.
  */
 public final class Budget {
     private static final int STEPS = 1 << 12;
@@ -24,15 +26,28 @@ public final class Budget {
     private final Deadline deadline;
     private final long bytesMax;
     private final Cancellation cancellation;
+    private final ResourceAccount account;
+
+    /**
+     * The most that the query has needed at a time. Its account keeps this until the query ends.
+     */
+    private long charged;
+
     private long bytes;
     private long peak;
     private int steps;
 
     public Budget(Clock clock, Deadline deadline, long bytesMax) {
-        this(clock, deadline, bytesMax, new Cancellation());
+        this(clock, deadline, bytesMax, new Cancellation(), ResourceAccount.UNLIMITED);
     }
 
-    public Budget(Clock clock, Deadline deadline, long bytesMax, Cancellation cancellation) {
+    public Budget(
+            Clock clock,
+            Deadline deadline,
+            long bytesMax,
+            Cancellation cancellation,
+            ResourceAccount account) {
+        this.account = account;
         this.clock = clock;
         this.deadline = deadline;
         this.bytesMax = bytesMax;
@@ -64,12 +79,13 @@ public final class Budget {
     }
 
     /**
-     * Checks the deadline.
+     * Lets other queries run, and checks the deadline.
      *
      * @throws HedgerowException DEADLINE_EXCEEDED; CANCELLED
      */
     public void check() {
         steps = 0;
+        account.checkpoint();
         if (cancellation.isRequested() || Thread.currentThread().isInterrupted()) {
             throw HedgerowException.of(Failure.CANCELLED, "The query was cancelled.");
         }
@@ -95,6 +111,14 @@ public final class Budget {
                             .formatted(bytesMax >> 20),
                     Map.of("bytes", bytesMax));
         }
+        charge(bytes);
+    }
+
+    private void charge(long needed) {
+        if (needed > charged) {
+            account.reserve(needed - charged);
+            charged = needed;
+        }
     }
 
     /**
@@ -106,6 +130,13 @@ public final class Budget {
         if (bytes + size > bytesMax || size > VALUE_MAX) {
             reserve(Math.max(size, bytesMax));
         }
+        charge(bytes + size);
+    }
+
+    /** Returns the memory to the account, which can go on to other work. */
+    public void close() {
+        account.release(charged);
+        charged = 0;
     }
 
     /** The largest memory that was taken at one time. */

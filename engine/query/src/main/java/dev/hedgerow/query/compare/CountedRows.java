@@ -2,6 +2,7 @@ package dev.hedgerow.query.compare;
 
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,23 @@ public final class CountedRows implements RowSink {
     private final List<List<@Nullable Object>> rows = new ArrayList<>();
     private long count;
     private long bytes;
+    private final ResourceAccount account;
+
+    public CountedRows(ResourceAccount account) {
+        this.account = account;
+    }
 
     @Override
     public boolean accept(List<@Nullable Object> values) {
         count++;
         if (isComplete()) {
-            bytes += ValueSizes.of(values);
+            long size = ValueSizes.of(values);
+            account.reserve(size);
+            bytes += size;
             rows.add(values);
             if (!isComplete()) {
                 rows.clear();
+                account.release(bytes);
             }
         }
         return true;

@@ -1,6 +1,6 @@
 package dev.hedgerow.files.parquet;
 
-import dev.hedgerow.files.Parquet;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -35,7 +35,7 @@ final class ColumnPages implements PageReader {
     private final FileBytes file;
     private final ColumnMetaData chunk;
     private final ColumnDescriptor column;
-    private final Parquet.Memory memory;
+    private final ResourceAccount memory;
     private @Nullable PageHeader peeked;
     private long values;
     private long dictionaryBytes;
@@ -45,7 +45,7 @@ final class ColumnPages implements PageReader {
             FileChannel channel,
             ColumnMetaData chunk,
             ColumnDescriptor column,
-            Parquet.Memory memory) {
+            ResourceAccount memory) {
         long dictionary = chunk.getDictionary_page_offset();
         long data = chunk.getData_page_offset();
         this.file =

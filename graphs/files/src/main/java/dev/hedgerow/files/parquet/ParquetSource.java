@@ -8,6 +8,7 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ public final class ParquetSource implements RowSource {
     private static final int FOOTER_FACTOR = 24;
 
     private final Path file;
-    private final Parquet.Memory memory;
+    private final ResourceAccount memory;
     private final FileChannel channel;
     private final long bytes;
     private final FileMetaData footer;
@@ -55,7 +56,7 @@ public final class ParquetSource implements RowSource {
     private long leftInGroup;
     private long number;
 
-    public ParquetSource(Path file, Parquet.Memory memory) {
+    public ParquetSource(Path file, ResourceAccount memory) {
         this.file = file;
         this.memory = memory;
         try {

@@ -96,6 +96,9 @@ final class OverlayScan implements Iterator<Entry> {
             if (!page.hasNext() && !last) {
                 List<Entry> read = reader.scan(rest, pageSize, Direction.ASCENDING);
                 last = read.size() < pageSize;
+                if (read.size() == Reader.PAGE) {
+                    Reader.yieldBetweenPages();
+                }
                 if (!read.isEmpty()) {
                     rest = rest.after(read.getLast().key());
                 }

@@ -73,6 +73,7 @@ public final class ColumnProfile {
 
     private static final int REPEATS_FREE = 5;
     private static final int FEW = 60;
+    private static final int PROFILE_BYTES = 1_024;
 
     private final String name;
     private final Set<ValueFormat> formats = EnumSet.allOf(ValueFormat.class);
@@ -92,6 +93,8 @@ public final class ColumnProfile {
     private Optional<String> chosenType = Optional.empty();
 
     public ColumnProfile(String name) {
+        // each line of JSONL can bring new columns
+        ImportResources.account().reserve(PROFILE_BYTES + 2L * name.length());
         this.name = name;
         if (WordNames.words(name).stream().anyMatch(TEXT_NAMES::contains)) {
             formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
@@ -166,11 +169,13 @@ public final class ColumnProfile {
 
     private void addDistinct(LongSet set, Object value) {
         if (value.toString().length() > KEY_CHARACTERS_MAX) {
+            set.discard();
             distinct = Optional.empty();
         } else if (!set.add(hash(value))) {
             repeated++;
             if (repeated > REPEATS_FREE + set.size() / VALUES_PER_REPEAT) {
                 hasFewValues = set.size() < FEW;
+                set.discard();
                 distinct = Optional.empty();
             }
         }

@@ -44,6 +44,7 @@ public final class LongMap {
     }
 
     private void grow() {
+        ImportResources.account().reserve(2L * Long.BYTES * keys.length);
         long[] moreKeys = new long[keys.length * 2];
         long[] moreValues = new long[keys.length * 2];
         for (int i = 0; i < keys.length; i++) {

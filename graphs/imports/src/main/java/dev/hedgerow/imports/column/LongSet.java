@@ -6,7 +6,7 @@ import java.util.Arrays;
 public final class LongSet {
     private static final int FIRST_SLOTS = 1 << 8;
 
-    private long[] slots = new long[FIRST_SLOTS];
+    private long[] slots = allocate(FIRST_SLOTS);
     private boolean hasZero;
     private int size;
 
@@ -46,8 +46,19 @@ public final class LongSet {
     }
 
     private void grow() {
-        long[] more = new long[slots.length * 2];
+        long[] more = allocate(slots.length * 2);
         Arrays.stream(slots).filter(hash -> hash != 0).forEach(h -> more[slot(more, h)] = h);
+        discard();
         slots = more;
+    }
+
+    private static long[] allocate(int slots) {
+        ImportResources.account().reserve((long) Long.BYTES * slots);
+        return new long[slots];
+    }
+
+    /** Releases the memory of a set that is no longer used. */
+    public void discard() {
+        ImportResources.account().release((long) Long.BYTES * slots.length);
     }
 }

@@ -41,7 +41,7 @@ public final class ImportFolder implements AutoCloseable {
     private final BooleanSupplier isValid;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Long> files = new LinkedHashMap<>();
-    private Optional<Proposal> proposal = Optional.empty();
+    private Optional<Converted> proposal = Optional.empty();
     private Optional<ImportLoad.Loaded> loaded = Optional.empty();
     private volatile boolean ended;
     private volatile long usedAt;
@@ -56,6 +56,9 @@ public final class ImportFolder implements AutoCloseable {
         this.usedAt = clock.nanos();
     }
 
+    /** What a load needs of a proposal. The rest holds much memory. */
+    record Converted(Schema schema, List<Path> rows) {}
+
     static HedgerowException missing() {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
@@ -63,7 +66,7 @@ public final class ImportFolder implements AutoCloseable {
     }
 
     /** Does a part of the import, after the parts that run. */
-    private <T> T use(Supplier<T> part) {
+    public <T> T use(Supplier<T> part) {
         lock.lock();
         try {
             if (ended) {
@@ -85,7 +88,7 @@ public final class ImportFolder implements AutoCloseable {
     }
 
     /** Fails if the import was cancelled. Long parts call it often. */
-    void checkOpen() {
+    public void checkOpen() {
         if (ended) {
             throw cancelled();
         }
@@ -190,7 +193,7 @@ public final class ImportFolder implements AutoCloseable {
                                     Optional.of(export));
                     made = Proposal.of(all, schema, update, rows);
                 }
-                proposal = Optional.of(made);
+                proposal = Optional.of(new Converted(made.schema(), made.rows()));
                 return made;
             } catch (IOException e) {
                 throw HedgerowException.ofFile(e, "The rows of the import cannot be written");
@@ -201,7 +204,7 @@ public final class ImportFolder implements AutoCloseable {
     }
 
     /** Loads the last proposal, and deletes the files. A repetition returns the first result. */
-    ImportLoad.Loaded load(Function<Proposal, ImportLoad.Loaded> action) {
+    ImportLoad.Loaded load(Function<Converted, ImportLoad.Loaded> action) {
         return use(() -> {
             if (loaded.isEmpty()) {
                 loaded = Optional.of(action.apply(proposal.orElseThrow(ImportFolder::missing)));

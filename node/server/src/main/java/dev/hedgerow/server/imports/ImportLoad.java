@@ -5,7 +5,6 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -121,7 +120,7 @@ public final class ImportLoad {
         var _ = useCases.branches().delete(principal, request.graph(), branch, Optional.empty());
     }
 
-    private void migrate(Proposal proposal, String branch) {
+    private void migrate(ImportFolder.Converted proposal, String branch) {
         var schema =
                 new SchemaUseCases.SchemaRequest(
                         branch,
@@ -155,7 +154,7 @@ public final class ImportLoad {
         return useCases.operations().show(principal, id).operation().status();
     }
 
-    private RowUseCases.NamedResult load(Proposal proposal, String branch) {
+    private RowUseCases.NamedResult load(ImportFolder.Converted proposal, String branch) {
         List<RowSource> sources = new ArrayList<>();
         try {
             for (Path file : proposal.rows()) {

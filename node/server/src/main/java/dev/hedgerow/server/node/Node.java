@@ -48,13 +48,14 @@ public final class Node implements AutoCloseable {
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
 
     /** The share of the heap that one query can use. */
-    private static final int WORKING_SHARE = 8;
+    private static final int WORKING_SHARE = 4;
 
     private final Optional<Cluster> cluster;
     private final StartupStore store;
     private final Fleet fleet;
     private final OperationsRunner runner;
     private final Tables tables;
+    private final Queries queries;
     private final UseCases useCases;
     private final Heartbeat heartbeat;
     private final NodeMeters meters;
@@ -85,7 +86,7 @@ public final class Node implements AutoCloseable {
                         environment,
                         LoadRequest.Limits.in(configuration.data().resolve("uploads")));
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
-        var queries =
+        queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
         queries.dropDeletedGraphs();
         tables = new Tables(store, operations, environment, RegistryTables.of(fleet, operations));
@@ -212,6 +213,11 @@ public final class Node implements AutoCloseable {
     /** See {@link Cluster#lag}; empty if the node runs alone. */
     public Optional<Duration> lag() {
         return cluster.map(Cluster::lag);
+    }
+
+    /** For how long queries have waited without any of them getting a CPU slot. */
+    public Duration queriesStalled() {
+        return queries.load().stalled();
     }
 
     /** See {@link Store#writeFailure}. */

@@ -98,6 +98,15 @@ final class NodeMeters implements AutoCloseable {
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
+        Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
+                .description("Bytes that running queries and imports hold")
+                .baseUnit("bytes")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.queries.waiting", () -> queries.load().waiting())
+                .description("Queries and imports that wait for a CPU")
+                .strongReference(true)
+                .register(meters);
         Gauge.builder("hedgerow.release.lag", () -> counts.lag().toMillis() / 1e3)
                 .description("Age of the oldest commit that readers of a release do not see")
                 .baseUnit("seconds")

@@ -18,6 +18,7 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.server.http.Call;
@@ -93,28 +94,55 @@ final class ImportRoutes {
         Principal principal = caller(call);
         String name = call.parameter("file");
         long bytes =
-                folders.open(principal.token(), id(call), restContext.validity(call))
+                folders.open(principal.account(), id(call), restContext.validity(call))
                         .receive(name, call.stream());
         return Reply.ok(new ImportFile(name, bytes));
     }
 
     private Reply end(Call call) {
-        folders.end(caller(call).token(), id(call));
+        folders.end(caller(call).account(), id(call));
         return Reply.ok(new ImportEnded(id(call)));
     }
 
     private Reply propose(Call call) {
         Principal principal = caller(call);
         ImportChoices body = call.body(ImportChoices.class);
-        ImportFolder folder = folders.find(principal.token(), id(call));
-        return answer(call, "proposal", progress -> proposed(principal, body, folder, progress));
+        ImportFolder folder = folders.find(principal.account(), id(call));
+        return answer(
+                call,
+                "proposal",
+                progress ->
+                        folder.use(() ->
+                                restContext
+                                        .useCases()
+                                        .rows()
+                                        .analyze(
+                                                principal,
+                                                account ->
+                                                        Proposal.charged(
+                                                                account,
+                                                                () ->
+                                                                        proposed(
+                                                                                principal, body,
+                                                                                folder, account,
+                                                                                progress)))));
     }
 
     private ImportProposal proposed(
             Principal principal,
             ImportChoices body,
             ImportFolder folder,
-            InputFile.Progress progress) {
+            ResourceAccount account,
+            InputFile.Progress client) {
+        InputFile.Progress progress =
+                (file, bytes, total) -> {
+                    folder.checkOpen();
+                    var _ =
+                            account.offCpu(() -> {
+                                client.read(file, bytes, total);
+                                return file;
+                            });
+                };
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         var options =
                 new ImportOptions(
@@ -139,7 +167,11 @@ final class ImportRoutes {
                             return file;
                         },
                         options,
-                        body.graph().map(graph -> export -> export(principal, graph, export)));
+                        body.graph()
+                                .map(graph ->
+                                        export ->
+                                                account.offCpu(
+                                                        () -> export(principal, graph, export))));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
         inputs.forEach((name, file) -> samples.put(name, file.first(SAMPLE)));
         return new ImportProposal(
@@ -198,7 +230,7 @@ final class ImportRoutes {
     private Reply load(Call call) {
         Principal principal = caller(call);
         LoadImport body = call.body(LoadImport.class);
-        ImportFolder folder = folders.find(principal.token(), id(call));
+        ImportFolder folder = folders.find(principal.account(), id(call));
         return answer(
                 call,
                 "written",

@@ -126,7 +126,7 @@ public final class RestContext {
     }
 
     private void charge(Call call, Principal principal) {
-        call.chargeTo(tokens, principal.token());
+        call.chargeTo(tokens, principal.account());
         call.chargeTo(tenants, principal.tenant());
     }
 

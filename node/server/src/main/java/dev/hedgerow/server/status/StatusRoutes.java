@@ -32,6 +32,7 @@ public final class StatusRoutes {
 
     private final Quota anonymousCallers =
             new Quota("clients without a token", STRANGERS_CALLS_MAX, STRANGERS_BYTES_MAX);
+    private final Liveness liveness;
     private final Readiness readiness;
     private final Supplier<Version> version;
     private final PrometheusMeterRegistry meters;
@@ -41,10 +42,12 @@ public final class StatusRoutes {
      * @param random for the nonces of pages
      */
     public StatusRoutes(
+            Liveness liveness,
             Readiness readiness,
             Supplier<Version> version,
             PrometheusMeterRegistry meters,
             RandomGenerator random) {
+        this.liveness = liveness;
         this.readiness = readiness;
         this.version = version;
         this.meters = meters;
@@ -56,10 +59,8 @@ public final class StatusRoutes {
         ConsolePages.PATHS.forEach(path -> routes.add(open(path, console::page)));
         routes.add(open("/assets/{version}/{file}", console::file));
         routes.add(open("/openapi.yaml", StatusRoutes::openapi));
-        routes.add(
-                Route.probe(
-                        "/healthz", call -> Reply.ok(new NodeStatus.Health("alive", List.of()))));
-        routes.add(Route.probe("/readyz", this::ready));
+        routes.add(Route.probe("/healthz", _ -> health("alive", liveness.checks())));
+        routes.add(Route.probe("/readyz", _ -> health("ready", readiness.checks())));
         routes.add(open("/metrics", call -> Reply.text(METRICS, meters.scrape())));
         routes.add(open("/v1/version", call -> Reply.ok(version.get())));
         return routes;
@@ -92,19 +93,20 @@ public final class StatusRoutes {
         }
     }
 
-    private Reply ready(Call call) {
-        List<NodeStatus.Check> checks = readiness.checks();
+    private static Reply health(String state, List<NodeStatus.Check> checks) {
         List<Violation> failed =
                 checks.stream()
                         .filter(check -> !check.ok())
                         .map(check -> new Violation(check.name(), check.detail()))
                         .toList();
         if (failed.isEmpty()) {
-            return Reply.ok(new NodeStatus.Health("ready", checks));
+            return Reply.ok(new NodeStatus.Health(state, checks));
         }
         String names = String.join(", ", failed.stream().map(Violation::place).toList());
         return Problems.reply(
                 HedgerowException.refused(
-                        Failure.NOT_READY, "The node is not ready: " + names, failed));
+                        Failure.NOT_READY,
+                        "The node is not %s: %s".formatted(state, names),
+                        failed));
     }
 }

@@ -18,6 +18,7 @@ import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
+import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.StoreOptions;
@@ -148,6 +149,7 @@ final class LiveServer implements AutoCloseable {
         var version = new Version("1", "25", "s", environment.clock().instant());
         var status =
                 new StatusRoutes(
+                        new Liveness(environment, () -> node().queriesStalled()),
                         () -> List.of(NodeStatus.Check.passed("started")),
                         () -> version,
                         meters,

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -155,5 +156,39 @@ class SessionTest {
 
         assertThat(read(server, first)).isEqualTo(401);
         assertThat(read(server, second)).isEqualTo(200);
+    }
+
+    @Test
+    void sessionsCountAgainstTheQuotasOfTheirToken() {
+        List<String> sessions =
+                IntStream.range(0, 5).mapToObj(_ -> pair(signIn("token", server.token()))).toList();
+        for (int i = 0; i < sessions.size(); i++) {
+            String file = "/v1/imports/i%d/files/a.csv".formatted(i);
+            assertThat(
+                            send(
+                                            server,
+                                            "PUT",
+                                            file,
+                                            "id\n1\n",
+                                            "Cookie",
+                                            sessions.get(i),
+                                            "Sec-Fetch-Site",
+                                            SAME_ORIGIN)
+                                    .statusCode())
+                    .isEqualTo(200);
+        }
+
+        // a token has four imports, and a further one ends its oldest
+        var oldest =
+                send(
+                        server,
+                        "POST",
+                        "/v1/imports/i0/proposal",
+                        "{}",
+                        "Cookie",
+                        sessions.getFirst(),
+                        "Sec-Fetch-Site",
+                        SAME_ORIGIN);
+        assertThat(oldest.statusCode()).isEqualTo(404);
     }
 }

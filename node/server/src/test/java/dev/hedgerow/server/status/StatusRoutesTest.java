@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +45,7 @@ class StatusRoutesTest {
         var version = new Version("1", "25", "rocksdb 1", Instant.EPOCH);
         var routes =
                 new StatusRoutes(
+                        new Liveness(Environment.system(), () -> Duration.ZERO),
                         () -> List.of(new NodeStatus.Check("store", ok, ok ? "" : "is closed")),
                         () -> {
                             await(answering);

@@ -32,17 +32,22 @@ public final class Checks {
      * @param versions empty if the state does not fit into memory, so that no check can run
      */
     public List<String> failed(
-            Graph graph, Optional<Comparison.Versions> versions, List<SavedQuery> all) {
+            Principal principal,
+            Graph graph,
+            Optional<Comparison.Versions> versions,
+            List<SavedQuery> all) {
         return all.stream()
                 .filter(query -> query.kind() == Kind.CHECK)
-                .filter(query -> versions.map(each -> fails(graph, each, query)).orElse(true))
+                .filter(query ->
+                        versions.map(each -> fails(principal, graph, each, query)).orElse(true))
                 .map(SavedQuery::name)
                 .toList();
     }
 
-    private boolean fails(Graph graph, Comparison.Versions versions, SavedQuery check) {
+    private boolean fails(
+            Principal principal, Graph graph, Comparison.Versions versions, SavedQuery check) {
         try {
-            return queries.hasRows(graph, versions, ReviewEffects.request(check));
+            return queries.hasRows(graph, versions, ReviewEffects.request(principal, check));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.OVERLOADED || e.failure() == Failure.CANCELLED) {
                 throw e;

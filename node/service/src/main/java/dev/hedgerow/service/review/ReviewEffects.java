@@ -21,6 +21,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
+import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -65,7 +66,8 @@ public final class ReviewEffects {
     }
 
     /** What a merge would do now; empty if one of its branches was deleted. */
-    public Optional<Effect> of(Graph graph, String review, MergeRequest merge) {
+    public Optional<Effect> of(
+            Principal principal, Graph graph, String review, MergeRequest merge) {
         try {
             var key = new Key(graph.id(), review);
             CommitTimestamp from = graph.head(merge.from());
@@ -80,7 +82,7 @@ public final class ReviewEffects {
             }
             Effect effect;
             try {
-                effect = compute(graph, merge);
+                effect = compute(principal, graph, merge);
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.WRONG_STATE && e.failure() != Failure.HISTORY_GONE) {
                     throw e;
@@ -111,7 +113,7 @@ public final class ReviewEffects {
         }
     }
 
-    private Effect compute(Graph graph, MergeRequest merge) {
+    private Effect compute(Principal principal, Graph graph, MergeRequest merge) {
         Optional<Comparison.Versions> versions = versions(graph, merge);
         MergePreview preview =
                 versions.flatMap(Comparison.Versions::merge)
@@ -125,13 +127,13 @@ public final class ReviewEffects {
                 preview.counts(),
                 preview.inConflict(),
                 preview.violations(),
-                checks.failed(graph, versions, queriesOfGraph),
+                checks.failed(principal, graph, versions, queriesOfGraph),
                 preview.changes().stream()
                         .flatMap(change -> GraphQueries.changedCheck(change).stream())
                         .toList(),
                 schema,
                 versions.filter(_ -> !schema.isEmpty())
-                        .map(each -> broken(graph, each, queriesOfGraph))
+                        .map(each -> broken(principal, graph, each, queriesOfGraph))
                         .orElse(List.of()));
     }
 
@@ -152,11 +154,13 @@ public final class ReviewEffects {
     }
 
     /** The queries that are valid before the merge, and not after it. */
-    private List<String> broken(Graph graph, Comparison.Versions versions, List<SavedQuery> all) {
+    private List<String> broken(
+            Principal principal, Graph graph, Comparison.Versions versions, List<SavedQuery> all) {
         return all.stream()
                 .filter(query ->
-                        queries.isValid(graph, versions.from(), request(query))
-                                && !queries.isValid(graph, versions.to(), request(query)))
+                        queries.isValid(graph, versions.from(), request(principal, query))
+                                && !queries.isValid(
+                                        graph, versions.to(), request(principal, query)))
                 .map(SavedQuery::name)
                 .toList();
     }
@@ -174,12 +178,13 @@ public final class ReviewEffects {
         }
     }
 
-    /** The request that runs a query of a graph. */
-    public static QueryRequest request(SavedQuery query) {
+    /** The request that runs a query of a graph at the expense of the caller. */
+    public static QueryRequest request(Principal principal, SavedQuery query) {
         return new QueryRequest(
-                query.cypher(),
-                QueryParameters.of(query.parameters(), true),
-                Optional.empty(),
-                QueryRequest.Limits.INTERACTIVE);
+                        query.cypher(),
+                        QueryParameters.of(query.parameters(), true),
+                        Optional.empty(),
+                        QueryRequest.Limits.INTERACTIVE)
+                .chargedTo(principal.account());
     }
 }

@@ -3,10 +3,8 @@ package dev.hedgerow.bench.cluster;
 import dev.hedgerow.bench.ConcurrentLoad;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.LogLevels;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +33,7 @@ final class MemberMain {
 
     /** Expects the kind of the target, a folder, and the number of the member. */
     public static void main(String[] args) throws Exception {
-        LogLevels.set("", Level.ERROR);
+        java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.SEVERE);
         Path folder = Path.of(args[1]);
         int number = Integer.parseInt(args[2]);
         Path rows = folder.resolve("rows");

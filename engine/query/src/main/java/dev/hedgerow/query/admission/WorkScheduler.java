@@ -1,0 +1,157 @@
+package dev.hedgerow.query.admission;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs work in time slices of the {@link QuerySlots}, with memory from the {@link MemoryPool}. */
+public final class WorkScheduler {
+    private static final long SLICE_NANOS = Duration.ofMillis(10).toNanos();
+
+    /**
+     * Accounts take memory in such steps. The first is not counted: the number of requests is
+     * limited.
+     */
+    private static final long STEP_BYTES = 64 << 10;
+
+    private final Clock clock;
+    private final QuerySlots slots;
+    private final MemoryPool pool;
+
+    /**
+     * @param bytes the working memory of all owners together
+     */
+    public WorkScheduler(Clock clock, int slots, long bytes) {
+        this.clock = clock;
+        this.slots = new QuerySlots(clock, slots);
+        this.pool = new MemoryPool(bytes);
+    }
+
+    /**
+     * Runs work when it gets a slot, and releases its memory afterwards.
+     *
+     * @param owner the token that the work counts against
+     * @param graph the work of one owner takes turns by this name
+     * @throws HedgerowException DEADLINE_EXCEEDED while it waits; OVERLOADED when too many wait
+     */
+    public <T extends @Nullable Object> T run(
+            String owner, String graph, Deadline deadline, Function<ResourceAccount, T> work) {
+        var account = new Account(owner, graph, deadline);
+        account.enter(false);
+        return run(account, work);
+    }
+
+    /** Runs work that mostly waits for I/O: it takes memory from the pool, and no slot. */
+    public <T extends @Nullable Object> T runWithoutSlot(
+            String owner, Function<ResourceAccount, T> work) {
+        return run(new Account(owner, "", clock.deadline(Duration.ZERO)), work);
+    }
+
+    private <T extends @Nullable Object> T run(Account account, Function<ResourceAccount, T> work) {
+        try {
+            return work.apply(account);
+        } finally {
+            account.leave();
+            if (account.taken > 0) {
+                pool.give(account.owner, account.taken);
+            }
+        }
+    }
+
+    /** The most bytes of one owner. */
+    public long share() {
+        return pool.share();
+    }
+
+    /** The bytes of working memory in use. */
+    public long used() {
+        return pool.used();
+    }
+
+    /** The number of queries and imports that wait for a slot. */
+    public int waiting() {
+        return slots.waiting();
+    }
+
+    /** For how long work has waited without any of it getting a slot. */
+    public Duration stalled() {
+        return slots.stalled();
+    }
+
+    private final class Account implements ResourceAccount {
+        private final String owner;
+        private final String graph;
+        private final Deadline deadline;
+        private boolean hasSlot;
+        private long sliceBegan;
+        private long needed;
+        private long taken;
+
+        Account(String owner, String graph, Deadline deadline) {
+            this.owner = owner;
+            this.graph = graph;
+            this.deadline = deadline;
+        }
+
+        void enter(boolean resumes) {
+            slots.enter(owner, graph, deadline, resumes);
+            hasSlot = true;
+            sliceBegan = clock.nanos();
+        }
+
+        void leave() {
+            if (hasSlot) {
+                hasSlot = false;
+                slots.leave();
+            }
+        }
+
+        @Override
+        public void reserve(long bytes) {
+            if (bytes > pool.share() - needed) {
+                throw ResourceAccount.exceeded(pool.share());
+            }
+            long missing = needed + bytes - STEP_BYTES - taken;
+            if (missing > 0) {
+                long more = Math.ceilDiv(missing, STEP_BYTES) * STEP_BYTES;
+                pool.take(owner, more);
+                taken += more;
+            }
+            needed += bytes;
+        }
+
+        @Override
+        public void release(long bytes) {
+            needed -= bytes;
+            long spare = taken - needed - STEP_BYTES;
+            if (spare > STEP_BYTES) {
+                pool.give(owner, spare);
+                taken -= spare;
+            }
+        }
+
+        @Override
+        public void checkpoint() {
+            if (hasSlot && slots.waiting() > 0 && clock.nanos() - sliceBegan > SLICE_NANOS) {
+                leave();
+                enter(true);
+            }
+        }
+
+        @Override
+        public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
+            if (!hasSlot) {
+                return work.get();
+            }
+            leave();
+            T result = work.get();
+            enter(true);
+            return result;
+        }
+    }
+}

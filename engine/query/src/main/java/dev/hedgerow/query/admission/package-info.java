@@ -1,0 +1,5 @@
+/** Shares CPU and memory between the queries and imports of all callers (decision 0050). */
+@NullMarked
+package dev.hedgerow.query.admission;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package dev.hedgerow.query.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class WorkSchedulerTest {
+    private static final long MIB = 1 << 20;
+
+    private final Clock clock = Environment.system().clock();
+    private final WorkScheduler scheduler = new WorkScheduler(clock, 1, 64 * MIB);
+
+    private Deadline minute() {
+        return clock.deadline(Duration.ofMinutes(1));
+    }
+
+    private static void fails(Failure failure, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        HedgerowException.class, e -> assertThat(e.failure()).isEqualTo(failure));
+    }
+
+    @Test
+    void slotsGoRoundTheTokensAndThenRoundTheirGraphs() {
+        List<String> order = new CopyOnWriteArrayList<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ =
+                    scheduler.run(
+                            "first",
+                            "",
+                            minute(),
+                            _ -> {
+                                for (String name : List.of("a1", "a1", "a2", "a3", "b1")) {
+                                    int before = scheduler.waiting();
+                                    threads.execute(() ->
+                                            scheduler.run(
+                                                    name.substring(0, 1),
+                                                    name,
+                                                    minute(),
+                                                    _ -> order.add(name)));
+                                    while (scheduler.waiting() == before) {
+                                        Thread.onSpinWait();
+                                    }
+                                }
+                                assertThat(scheduler.stalled()).isPositive();
+                                return true;
+                            });
+        }
+
+        assertThat(order).containsExactly("a1", "b1", "a2", "a3", "a1");
+        assertThat(scheduler.stalled()).isZero();
+    }
+
+    @Test
+    void workThatWaitsUntilItsDeadlineLeavesTheQueue() {
+        var _ =
+                scheduler.run(
+                        "a",
+                        "",
+                        minute(),
+                        _ -> {
+                            fails(
+                                    Failure.DEADLINE_EXCEEDED,
+                                    () ->
+                                            scheduler.run(
+                                                    "b",
+                                                    "",
+                                                    clock.deadline(Duration.ofMillis(20)),
+                                                    _ -> "never"));
+                            return true;
+                        });
+
+        assertThat(scheduler.waiting()).isZero();
+        assertThat(scheduler.<String>run("b", "", minute(), _ -> "later")).isEqualTo("later");
+    }
+
+    private void holding(String owner, long bytes, Runnable meanwhile) {
+        var _ =
+                scheduler.runWithoutSlot(
+                        owner,
+                        account -> {
+                            account.reserve(bytes);
+                            meanwhile.run();
+                            return true;
+                        });
+    }
+
+    @Test
+    void twoGreedyTokensLeaveMemoryForASmallQuery() {
+        fails(Failure.LIMIT_EXCEEDED, () -> holding("a", 33 * MIB, () -> {}));
+        holding(
+                "a",
+                32 * MIB,
+                () -> {
+                    fails(Failure.OVERLOADED, () -> holding("a", MIB, () -> {}));
+                    fails(Failure.OVERLOADED, () -> holding("b", 32 * MIB, () -> {}));
+                    holding("b", 24 * MIB, () -> holding("c", 3 * MIB, () -> {}));
+                });
+
+        assertThat(scheduler.used()).isZero();
+    }
+}

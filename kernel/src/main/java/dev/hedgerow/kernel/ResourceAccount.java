@@ -1,0 +1,72 @@
+package dev.hedgerow.kernel;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory and CPU that a query or import takes from what all callers share. One thread uses it.
+ * Scheduling is cooperative: long loops call {@link #checkpoint}.
+ */
+public interface ResourceAccount {
+    /** For work that competes with nothing. */
+    ResourceAccount UNLIMITED =
+            new ResourceAccount() {
+                @Override
+                public void reserve(long bytes) {}
+
+                @Override
+                public void release(long bytes) {}
+            };
+
+    /**
+     * Called before bytes are allocated.
+     *
+     * @throws HedgerowException LIMIT_EXCEEDED if they can never fit; OVERLOADED if other work
+     *     holds the memory
+     */
+    void reserve(long bytes);
+
+    void release(long bytes);
+
+    /**
+     * Lets waiting work run, if this one has had its time slice.
+     *
+     * @throws HedgerowException DEADLINE_EXCEEDED while it waits for its next turn
+     */
+    default void checkpoint() {}
+
+    /** Gives up the CPU for something that waits, or that cannot call {@link #checkpoint}. */
+    default <T extends @Nullable Object> T offCpu(Supplier<T> work) {
+        return work.get();
+    }
+
+    /** An account with a fixed limit of bytes, and no scheduling. */
+    static ResourceAccount upTo(long max) {
+        return new ResourceAccount() {
+            private long held;
+
+            @Override
+            public void reserve(long bytes) {
+                if (bytes > max - held) {
+                    throw exceeded(max);
+                }
+                held += bytes;
+            }
+
+            @Override
+            public void release(long bytes) {
+                held -= bytes;
+            }
+        };
+    }
+
+    /** The failure of work that needs more bytes than it can ever get. */
+    static HedgerowException exceeded(long max) {
+        return HedgerowException.of(
+                Failure.LIMIT_EXCEEDED,
+                "The request needs more than %,d MiB of memory: process less data at a time, or raise HEDGEROW_HEAP"
+                        .formatted(max >> 20),
+                Map.of("bytes", max));
+    }
+}

@@ -1,0 +1,5 @@
+/** The text form of ids. */
+@NullMarked
+package dev.hedgerow.kernel.text;
+
+import org.jspecify.annotations.NullMarked;
