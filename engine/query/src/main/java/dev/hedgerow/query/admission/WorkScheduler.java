@@ -136,10 +136,18 @@ public final class WorkScheduler {
         }
 
         @Override
+        @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
         public void checkpoint() {
-            if (hasSlot && slots.waiting() > 0 && clock.nanos() - sliceBegan > SLICE_NANOS) {
+            if (!hasSlot || clock.nanos() - sliceBegan < SLICE_NANOS) {
+                return;
+            }
+            if (slots.waiting() > 0) {
                 leave();
                 enter(true);
+            } else {
+                // a request that has not reached the queue yet needs a carrier thread
+                Thread.yield();
+                sliceBegan = clock.nanos();
             }
         }
 
