@@ -51,6 +51,7 @@ class QueryRulesTest {
                     MATCH (a:P)-->(b {n: COUNT { (b)-->() } + 1}) RETURN b.name # b
                     MATCH ({n: 1})-[r*2]->() MATCH ()-[r* {w: size(r) - 1}]->() RETURN count(*) # 0
                     MATCH ({n: 2})-[r*]->() MATCH ()-[r* {w: size(r) + 1}]->(b) RETURN b.name # c
+                    MATCH (s) ((a)-->(b))+ (z) WHERE NOT EXISTS { FILTER true } RETURN count(*) # 0
                     MATCH ()-->()-->() RETURN count(*) # 1
                     MATCH ()<--()-->() RETURN count(*) # 2
                     MATCH ()<-[:K]-()-[:X|K]->() RETURN count(*) # 2

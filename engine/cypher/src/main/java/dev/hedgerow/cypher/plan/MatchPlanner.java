@@ -119,6 +119,7 @@ final class MatchPlanner {
         planner.links();
         patterns.forEach(planner::path);
         planner.filter();
+        planner.conditions.requireEmpty();
         return new Plan(planner.steps, planner.scope);
     }
 
@@ -356,6 +357,7 @@ final class MatchPlanner {
         Slot list = introduce(link.relationship().variable(), Slot.Kind.VALUE);
         steps.add(new Repeat(source, list, target, into, once, relationships.used(link)));
         relationships.add(list, null);
+        group.variables().forEach(known::add);
         for (String name :
                 group.variables().filter(each -> !each.startsWith(" ")).distinct().toList()) {
             assign(name, PathPlanner.groupVariable(name, group, scope.slot(link.left()), list));

@@ -40,6 +40,13 @@ final class PendingPredicates {
         return names;
     }
 
+    /** A condition that no step checks would silently widen the match. */
+    void requireEmpty() {
+        if (!conditions.isEmpty()) {
+            throw new IllegalStateException("A condition was not planned: " + conditions);
+        }
+    }
+
     /** Removes and returns the conditions that can be checked now. */
     List<Expression> take(Predicate<Set<String>> known) {
         var ready = new ArrayList<Expression>();

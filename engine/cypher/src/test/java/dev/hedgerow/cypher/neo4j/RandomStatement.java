@@ -190,9 +190,7 @@ final class RandomStatement {
                     default -> returned(scope.imported(imports), depth, result);
                 };
         scope.integers().add(result);
-        // in an OPTIONAL CALL, Neo4j's exhaustive search for a shortest path sets outer variables
-        // to null
-        return "%sCALL (%s) { %s } ".formatted(gql ? of("", "OPTIONAL ") : "", head, body);
+        return "%sCALL (%s) { %s } ".formatted(of("", "OPTIONAL "), head, body);
     }
 
     private String returned(Scope scope, int depth, String name) {
@@ -295,6 +293,13 @@ final class RandomStatement {
         String from = add(scope.nodes());
         String to = add(scope.nodes());
         String mode = of("", "", "ACYCLIC ");
+        // Neo4j's exhaustive search, which such predicates need, sets other variables to null
+        String exhaustive =
+                scope.all().size() > 2
+                        ? ""
+                        : of(
+                                "WHERE length(%s) > 1 ",
+                                "WHERE any(x IN relationships(%s) WHERE x.a = 1) ");
         String pattern =
                 !gql
                         ? "MATCH (%2$s), (%3$s) WHERE %2$s <> %3$s WITH * SKIP 0 MATCH %1$s = %4$s((%2$s)-[%5$s]%6$s(%3$s)) %7$s"
@@ -307,10 +312,10 @@ final class RandomStatement {
                                         of("-", "->"),
                                         of(
                                                         "",
-                                                        "WHERE length(%s) > 1 ",
+                                                        exhaustive,
+                                                        exhaustive,
                                                         "WHERE all(x IN nodes(%s) WHERE x.id <> 1) ",
-                                                        "WHERE none(x IN relationships(%s) WHERE x.a = 1) ",
-                                                        "WHERE any(x IN relationships(%s) WHERE x.a = 1) ")
+                                                        "WHERE none(x IN relationships(%s) WHERE x.a = 1) ")
                                                 .formatted(path))
                         : "MATCH %s = %s (%s)%s%s(%s) "
                                 .formatted(
