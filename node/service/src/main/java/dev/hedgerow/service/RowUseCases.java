@@ -23,6 +23,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.MatchingRowSearch;
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
@@ -251,6 +252,16 @@ public final class RowUseCases {
             int limit,
             Duration patience) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the feed", graph);
+        try (var now = serviceDependencies.store().snapshot()) {
+            LostCommits.requireKept(now, after);
+            if (after.isAfter(now.stamp())) {
+                // the feed would skip every commit until then
+                throw HedgerowException.of(
+                        Failure.COMMIT_NOT_FOUND,
+                        "%s is after the newest commit of this server, so it comes from another one"
+                                .formatted(after));
+            }
+        }
         try (Store.Watch watch = open.watch(branch)) {
             List<Commit.Changes> commits = open.feed(branch, after, limit);
             return commits.isEmpty() && patience.isPositive() && watch.await(patience)

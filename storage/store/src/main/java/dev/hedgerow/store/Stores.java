@@ -34,6 +34,7 @@ public final class Stores {
 
     /** Opens the embedded store in a folder, with options. */
     public static Store open(Path folder, Environment environment, StoreOptions options) {
+        StoreFolder.requireNoReplica(folder);
         StoreFolder.check(folder);
         var storage = new RocksStorage(folder, options.memory().storage(), Durability.OWN_LOG);
         try {
@@ -59,6 +60,7 @@ public final class Stores {
                 new RocksStorage(folder, options.memory().storage(), Durability.REPLICATED_LOG);
         try {
             Store store = ReplicaStore.member(storage, environment, options, groups);
+            StoreFolder.markReplica(folder);
             StoreFolder.mark(folder);
             return store;
         } catch (RuntimeException | Error e) {

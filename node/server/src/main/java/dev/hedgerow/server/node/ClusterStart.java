@@ -6,14 +6,20 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** Makes a data folder the one of a cluster's node, before the node starts. */
 public final class ClusterStart {
+    private static final System.Logger LOG = System.getLogger(ClusterStart.class.getName());
+
     private ClusterStart() {}
 
     /**
@@ -24,15 +30,16 @@ public final class ClusterStart {
      */
     public static String found(NodeConfiguration configuration, Environment environment) {
         Path data = configuration.data();
+        ClusterSetup.requireNoMember(data);
         try (Store store = Stores.open(data.resolve("store"), environment, StoreOptions.DEFAULT)) {
             Identity identity = Identity.next(data, store, environment);
             var setup =
                     new ClusterSetup(
                             data,
                             identity.instance(),
-                            configuration.cluster().address(),
+                            configuration.cluster().firstAddress(),
                             environment);
-            setup.found(store);
+            setup.found(store, configuration.store().retention());
             return setup.address();
         }
     }
@@ -40,7 +47,8 @@ public final class ClusterStart {
     /**
      * The cluster of a node, if it is a member of one.
      *
-     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed
+     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed, INVALID_CONFIGURATION
+     *     if a setting contradicts the stored one
      */
     static Optional<Cluster> member(NodeConfiguration configuration, Environment environment) {
         Path data = configuration.data();
@@ -55,7 +63,49 @@ public final class ClusterStart {
                                     "The data directory %s is that of %s, but its directory 'cluster' is that of %s; restore the files of one node"
                                             .formatted(data, own.instance(), member.self()));
                         }));
+        Optional<String> address = configuration.cluster().address();
+        cluster.ifPresent(member ->
+                member.checkSettings(
+                        address,
+                        configuration.cluster().join().map(NodeConfiguration.Join::token)));
+        if (cluster.isEmpty() && address.filter(given -> !given.endsWith(":0")).isPresent()) {
+            LOG.log(
+                    Level.WARNING,
+                    "cluster-address has no effect: this node runs alone. See ''hedgerow cluster init'' and --join");
+        }
         return cluster;
+    }
+
+    /**
+     * Warns about settings that differ from the cluster's. That is no error, because those can
+     * change while the member is stopped.
+     */
+    static void compareSettings(NodeConfiguration configuration, Cluster cluster) {
+        Quotas quotas = configuration.quotas();
+        Map<String, String> shared =
+                Map.of(
+                        NodeOption.TENANT_GRAPHS.key(), Integer.toString(quotas.tenant().graphs()),
+                        NodeOption.TENANT_BRANCHES.key(),
+                                Integer.toString(quotas.tenant().branches()),
+                        NodeOption.TOKEN_GRAPHS.key(), Integer.toString(quotas.token().graphs()),
+                        NodeOption.TOKEN_BRANCHES.key(),
+                                Integer.toString(quotas.token().branches()),
+                        NodeOption.CLUSTER_LOG.key(),
+                                Long.toString(configuration.cluster().logBytes() >> 20));
+        for (String difference : cluster.compareSettings(shared)) {
+            LOG.log(Level.WARNING, "{0}; give all members the same value", difference);
+        }
+        Duration actual = cluster.retention();
+        configuration
+                .store()
+                .retention()
+                .filter(own -> !own.equals(actual))
+                .ifPresent(own ->
+                        LOG.log(
+                                Level.WARNING,
+                                "retention-days is {0} here, but the cluster keeps {1} days, and that applies to all members. Change it with ''hedgerow cluster retention {0}''",
+                                Long.toString(own.toDays()),
+                                Long.toString(actual.toDays())));
     }
 
     /** Joins a cluster, if the configuration says so and this node is no member yet. */
@@ -72,7 +122,11 @@ public final class ClusterStart {
                             .formatted(data));
         }
         Identity identity = Identity.create(data, environment);
-        new ClusterSetup(data, identity.instance(), configuration.cluster().address(), environment)
+        new ClusterSetup(
+                        data,
+                        identity.instance(),
+                        configuration.cluster().firstAddress(),
+                        environment)
                 .join(join.get().member(), join.get().token());
     }
 }
