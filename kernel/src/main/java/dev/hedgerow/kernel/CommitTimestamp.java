@@ -1,5 +1,6 @@
 package dev.hedgerow.kernel;
 
+import dev.hedgerow.kernel.text.Base32;
 import java.time.Instant;
 import java.util.Optional;
 

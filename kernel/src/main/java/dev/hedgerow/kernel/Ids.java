@@ -1,5 +1,7 @@
 package dev.hedgerow.kernel;
 
+import dev.hedgerow.kernel.text.Base32;
+
 /**
  * Generates ULID-like ids of 26 characters of {@link Base32}. The first ten encode wall-clock
  * milliseconds, so that the ids of one node sort by age. The rest are random.

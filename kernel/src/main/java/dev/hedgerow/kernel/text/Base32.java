@@ -1,10 +1,10 @@
-package dev.hedgerow.kernel;
+package dev.hedgerow.kernel.text;
 
 import java.util.Optional;
 
 /** Crockford's base 32, lower case: no i, l, o or u. See https://www.crockford.com/base32.html. */
-final class Base32 {
-    static final int LONG_CHARS = 13;
+public final class Base32 {
+    public static final int LONG_CHARS = 13;
     private static final String ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";
 
     private Base32() {}
