@@ -1,4 +1,4 @@
-/** The text form of ids. */
+/** Encodes ids and commit timestamps as strings. */
 @NullMarked
 package dev.hedgerow.kernel.text;
 
