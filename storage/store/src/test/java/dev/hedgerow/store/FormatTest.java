@@ -53,8 +53,8 @@ final class FormatTest {
      * The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}.
      */
     @Test
-    void storeKeptSinceFormatFourIsRead() throws IOException {
-        unpack("store-format-4.zip");
+    void storeKeptSinceFormatFiveIsRead() throws IOException {
+        unpack("store-format-5.zip");
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
