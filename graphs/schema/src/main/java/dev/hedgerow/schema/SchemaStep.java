@@ -39,7 +39,8 @@ public sealed interface SchemaStep {
                     "Searches by these values read more rows.";
             case DropConstraint _ -> "Commits no longer check it.";
             case RelaxConstraint _, RelaxCardinality _ -> "All existing rows obey it.";
-            case ChangeNotes _ -> "Existing rows and queries stay as they are.";
+            case ChangeNotes _, ReorderProperties _ ->
+                    "Existing rows and queries stay as they are.";
             case AddRule _ -> "Commits check it. No existing row has a value for it.";
         };
     }
@@ -181,6 +182,14 @@ public sealed interface SchemaStep {
         @Override
         public String toString() {
             return "add " + words;
+        }
+    }
+
+    /** Changes the order in which the properties of a type are listed. */
+    record ReorderProperties(EntityType type) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "reorder the properties of " + type.name();
         }
     }
 

@@ -71,6 +71,15 @@ final class RowDefinitionDiff {
                         "the property would be dropped with its values");
             }
         }
+        List<Integer> order =
+                properties.stream().map(Property::number).filter(kept::contains).toList();
+        if (!order.equals(
+                before.properties().stream()
+                        .map(Property::number)
+                        .filter(kept::contains)
+                        .toList())) {
+            schemaDiffResult.step(new SchemaStep.ReorderProperties(after));
+        }
         List<Integer> key = after.key().stream().map(this::number).toList();
         if (!key.equals(before.key().stream().map(Property::number).toList())) {
             schemaDiffResult.refuse(after.name(), "the key would change", "add another type");

@@ -148,7 +148,8 @@ public final class SchemaDiff {
                             new RowDefinitionDiff(other, type, List.of(), false, differences)
                                     .shape();
                     return other.annotations().equals(type.annotations())
-                            && differences.steps().isEmpty()
+                            && differences.steps().stream()
+                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance)
                             && differences.refusals().isEmpty();
                 })
                 .findFirst();

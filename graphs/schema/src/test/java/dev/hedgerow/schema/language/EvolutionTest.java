@@ -244,4 +244,17 @@ class EvolutionTest {
         assertThat(refused(PEOPLE.replace("age: I32?", "n: I32? @unique @default(5) age: I32?")))
                 .hasSize(1);
     }
+
+    @Test
+    void anotherOrderOfPropertiesIsAChange() {
+        var before = Schemas.parse("a.pg", "node P { a: I64?  b: I64? }");
+        var after = Schemas.parse("b.pg", "node P { b: I64?  a: I64? }");
+
+        var plan = (SchemaPlan.Ready) Schemas.evolve(before, after);
+
+        assertThat(plan.steps())
+                .map(Object::toString)
+                .containsExactly("reorder the properties of P");
+        assertThat(plan.result().toString()).isEqualTo(after.toString());
+    }
 }

@@ -124,7 +124,10 @@ class ProtectionTest {
         apply(author, BRANCH, "price: I64?  cost: I64?");
 
         assertThat(effect(open(author, BRANCH)).get("schema").findValuesAsString("change"))
-                .containsExactlyInAnyOrder("rename P.price to cost", "rename P.cost to price");
+                .containsExactlyInAnyOrder(
+                        "rename P.price to cost",
+                        "rename P.cost to price",
+                        "reorder the properties of P");
     }
 
     @Test
