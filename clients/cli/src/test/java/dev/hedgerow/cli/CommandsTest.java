@@ -243,6 +243,14 @@ class CommandsTest {
 
     @Test
     void doctorSaysWhatIsWrongAndWhatToDo() {
+        node.answers(
+                "/v1/ranges",
+                """
+                {"ranges": [], "groups": [{"group": 0, "term": 1, "committed": 9, "replicas": [
+                  {"node": "in_1", "address": "a:1", "role": "leader", "behind": 0, "clockOffsetMillis": 2},
+                  {"node": "in_2", "address": "b:1", "role": "voter", "behind": 0, "clockOffsetMillis": -60000},
+                  {"node": "in_3", "address": "c:1", "role": "voter"}]}]}\
+                """);
         node.answers("/v1/version", "{\"version\": \"9\"}");
         node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
         node.answers(
@@ -268,6 +276,8 @@ class CommandsTest {
         assertThat(out())
                 .contains("pinned release, 2 commits behind", "hedgerow release promote flights")
                 .contains("vo_2 is lost")
+                .contains("behind the cluster's time", "hedgerow cluster remove in_3")
+                .doesNotContain("member a:1")
                 .contains("the command is development, the node 9")
                 .contains("100 MB of 100 GB free, 1 of 50 graphs", "free disk space")
                 .contains("admin, to administer all graphs");
@@ -275,6 +285,7 @@ class CommandsTest {
 
     @Test
     void doctorDoesNotWarnAboutTheScopeOfAToken() {
+        node.answers("/v1/ranges", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
         node.answers("/v1/version", "{\"version\": \"development\"}");
         node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
         node.answers(
