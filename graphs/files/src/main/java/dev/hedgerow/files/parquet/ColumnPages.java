@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * memory before it allocates it. It reads until it has all values, because old writers declare a
  * wrong size of the chunk.
  */
+// Thrift calls every field nullable; a missing one is reported as damage
+@SuppressWarnings("NullAway")
 final class ColumnPages implements PageReader {
     /** About the bytes of a decoded entry of a dictionary, without its data. */
     private static final int ENTRY_BYTES = 40;
@@ -130,7 +132,6 @@ final class ColumnPages implements PageReader {
         return stored;
     }
 
-    @SuppressWarnings("NullAway") // statistics are optional
     private DataPage version1(PageHeader header, byte[] stored) throws IOException {
         DataPageHeader data = header.getData_page_header();
         byte[] plain =
@@ -157,7 +158,6 @@ final class ColumnPages implements PageReader {
                 Encoding.valueOf(data.getEncoding().name()));
     }
 
-    @SuppressWarnings("NullAway") // statistics are optional
     private DataPage version2(PageHeader header, byte[] stored) throws IOException {
         DataPageHeaderV2 data = header.getData_page_header_v2();
         int repetitions = data.getRepetition_levels_byte_length();

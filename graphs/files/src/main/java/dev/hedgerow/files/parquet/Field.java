@@ -13,6 +13,8 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
 
 /** A node of a file's schema, which the footer lists depth-first. */
+// Thrift calls every field nullable; a missing one is reported as damage
+@SuppressWarnings("NullAway")
 record Field(SchemaElement element, List<Field> children) {
     private static final int DEPTH_MAX = 32;
     private static final int FIELDS_MAX = 10_000;

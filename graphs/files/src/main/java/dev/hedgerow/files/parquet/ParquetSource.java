@@ -35,6 +35,8 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a Parquet file on the caller's thread; see {@link Parquet}. */
+// Thrift calls every field nullable; a missing one is reported as damage
+@SuppressWarnings("NullAway")
 public final class ParquetSource implements RowSource {
     /** The length of the footer, and the magic number. */
     private static final int TAIL_BYTES = 8;

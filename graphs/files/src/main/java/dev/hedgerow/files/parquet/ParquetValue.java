@@ -22,6 +22,8 @@ import org.apache.parquet.format.TimeUnit;
 import org.apache.parquet.format.Type;
 
 /** Converts physical values to the raw values of a row (LogicalTypes.md of parquet-format). */
+// Thrift calls every field nullable; a missing one is reported as damage
+@SuppressWarnings("NullAway")
 final class ParquetValue {
     /** The Julian day of 1970-01-01. */
     private static final long JULIAN_EPOCH = 2_440_588;
