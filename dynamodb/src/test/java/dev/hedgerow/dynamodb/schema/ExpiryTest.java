@@ -229,11 +229,18 @@ final class ExpiryTest {
         put("next month", now() + Duration.ofDays(30).toSeconds());
         enable();
         testTables.die();
+        Instant ahead = testTables.store.time().plus(Duration.ofDays(40));
         testTables.clockJumps(Duration.ofDays(40));
-        Instant before = testTables.store.time();
-        testTables.later(Duration.ofMinutes(11));
-        assertThat(testTables.store.time()).isAfter(before.plus(Duration.ofDays(39)));
+        // a leader and its follower each wait for ten minutes
+        for (int i = 0; i < 6; i++) {
+            testTables.later(Duration.ofMinutes(11));
+            testTables.store.catchUp();
+            var _ = testTables.store.time();
+        }
+        assertThat(testTables.store.time()).isAfter(ahead);
         testTables.clockJumps(Duration.ofDays(-40));
+        // ends the lease, so the next read waits for a new comparison of the clocks
+        testTables.later(Duration.ofSeconds(1));
         testTables.start();
 
         testTables.upkeep();

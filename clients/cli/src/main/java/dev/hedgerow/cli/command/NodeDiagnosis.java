@@ -266,7 +266,10 @@ final class NodeDiagnosis {
             return;
         }
         for (Volume volume : volumes) {
-            volume(volume);
+            // the volume of a removed member
+            if (!volume.state().equals("retired")) {
+                volume(volume);
+            }
         }
     }
 
