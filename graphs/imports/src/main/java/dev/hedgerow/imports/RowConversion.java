@@ -4,6 +4,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
+import dev.hedgerow.imports.KeyIndex.RowPosition;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.ColumnProfile;

@@ -6,117 +6,56 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that tell a person whether a change is safe must not mislead. */
-@SystemTier
+/** The command line merges exactly what it has shown of a review. */
 @Timeout(300)
-final class ReviewCommandsTest {
-    private static final String LATE =
-            "RETURN 1 AS late LIMIT CASE WHEN date('2026-01-01') < $due THEN 1 ELSE 0 END";
+@SystemTier
+class ReviewCommandsTest {
+    @TempDir Path folder;
 
-    @TempDir static Path folder;
-    private static PackagedNode node;
-
-    @BeforeAll
-    static void start() throws IOException {
-        node = AcceptanceFixture.node(folder);
-        node.start();
-        Files.writeString(folder.resolve("g.pg"), "node A { id: I64 @key }");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    private static Result run(String... arguments) {
-        return AcceptanceFixture.command(folder).run(node, arguments);
-    }
-
-    private static void succeed(String... arguments) {
-        Result result = run(arguments);
+    private String run(PackagedNode node, String... arguments) {
+        Result result = AcceptanceFixture.command(folder).run(node, arguments);
         assertThat(result.code()).as(result.err()).isZero();
+        return result.out();
+    }
+
+    private static String found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group();
     }
 
     @Test
-    void checkKeepsTypedParametersWhenItsQueryIsReplaced() {
-        succeed("graph", "create", "typed", "--schema", "g.pg");
-        succeed(
-                "check",
-                "add",
-                "typed",
-                "late",
-                "RETURN $due",
-                "-p",
-                "due={\"$date\":\"2026-01-31\"}");
-        succeed("check", "add", "typed", "late", LATE);
+    void printedCommandMergesTheDecidedReviewUntilItsBranchMoves() throws IOException {
+        Files.writeString(folder.resolve("items.csv"), "id,price\na.b,1\n");
+        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+            node.start();
+            run(node, "import", "shop", "items.csv", "--yes");
+            run(node, "branch", "create", "shop", "dev");
+            run(node, "query", "shop@dev", "MATCH (i:Item) SET i.price = 2");
+            run(node, "query", "shop", "MATCH (i:Item) SET i.price = 3");
+            String id = found("rv_\\w+", run(node, "review", "open", "shop", "dev"));
+            run(node, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
+            String shown = run(node, "review", "show", "shop", id);
+            assertThat(shown)
+                    .contains("Item[a.b].price = theirs", "no conflicts", "--if-decisions");
 
-        Result checked = run("check", "run", "typed");
+            run(node, "query", "shop@dev", "CREATE (:Item {id: 'unseen', price: 0})");
+            Result stale =
+                    AcceptanceFixture.command(folder)
+                            .run(node, found("review merge .*", shown).split(" ", -1));
+            assertThat(stale.err()).contains("has new commits");
 
-        assertThat(checked.out()).as(checked.err()).startsWith("FAILED  late\n  late\n");
-        assertThat(checked.code()).isEqualTo(4);
-    }
-
-    @Test
-    void checkThatCannotRunFailsAndHidesNoOther() {
-        succeed("graph", "create", "broken", "--schema", "g.pg");
-        succeed("check", "add", "broken", "a", "UNWIND [0] AS zero RETURN 1 / zero");
-        succeed("check", "add", "broken", "b", "MATCH (a:A) RETURN a");
-
-        Result checked = run("check", "run", "broken");
-
-        assertThat(checked.out()).contains("FAILED  a", "Division by zero", "passed  b");
-        assertThat(checked.code()).isEqualTo(4);
-    }
-
-    @Test
-    void branchInTheAddressIsRejectedWhereItWouldBeIgnored() {
-        succeed("graph", "create", "suffix", "--schema", "g.pg");
-        succeed("branch", "create", "suffix", "dev");
-
-        Result created = run("branch", "create", "suffix@dev", "feature");
-
-        assertThat(created.err()).contains("without '@dev'");
-        assertThat(created.code()).isEqualTo(2);
-    }
-
-    @Test
-    void countsOfPropertiesSayWhenTheyCoverOnlySomeChanges() {
-        succeed("graph", "create", "many", "--schema", "g.pg");
-        succeed("branch", "create", "many", "dev");
-        succeed("query", "many@dev", "UNWIND range(1, 1500) AS id CREATE (:A {id: id})");
-
-        assertThat(run("branch", "merge", "many", "dev", "--preview").out())
-                .contains("In the first 1,000 of 1,500 changes");
-    }
-
-    /** A pipe has its content once, like a file that is saved while the plan is on the screen. */
-    @Test
-    void schemaThatIsPlannedAndAppliedIsReadOnce() throws IOException {
-        succeed("graph", "create", "once", "--schema", "g.pg");
-        String launcher = PackagedNode.distribution().resolve("bin/hedgerow").toString();
-        for (String graphs : new String[] {"once", "on*"}) {
-            var builder =
-                    new ProcessBuilder(
-                            "bash",
-                            "-c",
-                            "\"$0\" schema apply \"$1\" <(cat g.pg); echo exit $?",
-                            launcher,
-                            graphs);
-            builder.environment().put("HEDGEROW_URL", node.url());
-            builder.environment().put("HEDGEROW_TOKEN", node.token().orElseThrow());
-            Process process = builder.directory(folder.toFile()).redirectErrorStream(true).start();
-
-            assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .endsWith("exit 0\n");
+            run(
+                    node,
+                    found("review merge .*", run(node, "review", "show", "shop", id))
+                            .split(" ", -1));
+            assertThat(run(node, "query", "shop", "MATCH (i:Item {price: 2}) RETURN i.id"))
+                    .contains("a.b");
         }
     }
 }

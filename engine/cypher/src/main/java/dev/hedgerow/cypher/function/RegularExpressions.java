@@ -21,7 +21,7 @@ public final class RegularExpressions {
 
     /** The operator {@code =~}; null unless both operands are strings. */
     public @Nullable Boolean matches(@Nullable Object text, @Nullable Object pattern) {
-        return text instanceof String subject && pattern instanceof String source
+        return (text instanceof String subject && pattern instanceof String source)
                 ? use(source, each -> each.matches(subject, budget::step))
                 : null;
     }

@@ -85,7 +85,7 @@ public final class Comparisons {
         Integer order = compare(left, right);
         if (order == null) {
             // values without an order still satisfy <= and >= if they are equal
-            return operator.accepts(0) && Objects.equals(equal(left, right), true) ? true : null;
+            return (operator.accepts(0) && Objects.equals(equal(left, right), true)) ? true : null;
         }
         return operator.accepts(order);
     }

@@ -212,9 +212,12 @@ final class TlsTransportTest {
     void portIsOpenOnlyAtTheAddressOfTheNode() throws IOException {
         listen(SERVER, AUTHORITY);
 
-        new Socket("127.0.0.1", port).close();
+        new Socket(InetAddress.ofLiteral("127.0.0.1"), port).close();
         try (var other = new Socket()) {
-            assertThatThrownBy(() -> other.connect(new InetSocketAddress("127.0.0.2", port), 1_000))
+            assertThatThrownBy(() ->
+                            other.connect(
+                                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), port),
+                                    1_000))
                     .isInstanceOf(IOException.class);
         }
     }
