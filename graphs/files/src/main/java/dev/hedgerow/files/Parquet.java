@@ -27,12 +27,12 @@ public final class Parquet {
     }
 
     /**
-     * The columns of decimals and unsigned 64 bit integers, with their types in the schema
+     * The columns of strings, decimals and unsigned 64 bit integers, with their types in the schema
      * language.
      */
-    public static Map<String, String> exactTypes(Path file, ResourceAccount memory) {
+    public static Map<String, String> declaredTypes(Path file, ResourceAccount memory) {
         try (var source = new ParquetSource(file, memory)) {
-            return source.exactTypes();
+            return source.declaredTypes();
         }
     }
 }

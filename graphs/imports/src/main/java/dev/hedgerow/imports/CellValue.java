@@ -25,7 +25,7 @@ final class CellValue {
         if (type == ValueType.Scalar.STRING || type instanceof ValueType.Enumeration) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
         }
-        if (hasOtherCurrency(property, column)) {
+        if (hasOtherCurrency(property, column) || staysString(type, column, cell)) {
             return cell;
         }
         Object value = value(type, column, cell);
@@ -41,12 +41,20 @@ final class CellValue {
         return value;
     }
 
+    /** A string of a typed file is never null, and never a number inside a {@code Json}. */
+    private static boolean staysString(
+            ValueType type, ColumnProfile column, @Nullable Object cell) {
+        return column.hasStrings()
+                && cell instanceof String
+                && (type == ValueType.Scalar.JSON || ColumnProfile.isNullWord(cell));
+    }
+
     private static @Nullable Object value(
             ValueType type, ColumnProfile column, @Nullable Object cell) {
         if (type.isNumber() && column.doubt().equals(Optional.of(NumberDoubt.SEPARATOR))) {
             return ColumnProfile.ambiguous(cell, hasThousands(type));
         }
-        ValueFormat format = column.format().orElse(ValueFormat.TEXT);
+        ValueFormat format = column.apparentFormat().orElse(ValueFormat.TEXT);
         if (format == ValueFormat.REAL && type instanceof ValueType.Decimal) {
             return ColumnProfile.value(ValueFormat.EXACT, cell);
         }
@@ -76,6 +84,11 @@ final class CellValue {
             return value instanceof Long ? value : null;
         }
         return value instanceof String text ? (text.isBlank() ? null : text.strip()) : value;
+    }
+
+    /** Whether the cell has a value that the key's type cannot hold. */
+    static boolean isInvalidKey(Property property, ColumnProfile column, @Nullable Object cell) {
+        return cell != null && !cell.toString().isBlank() && key(property, column, cell) == null;
     }
 
     /** The usual format of a type, for a column in which not all values have one. */

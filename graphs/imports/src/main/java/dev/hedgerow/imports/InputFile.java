@@ -5,6 +5,7 @@ import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.WordNames;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param targets property to column, for columns that become a property of another name
  * @param leftOut the columns to leave out
- * @param nulls words that mean null in every column of a CSV file, also in text
+ * @param nulls words that mean null in every column, also in text
+ * @param decimalMark the point or the comma, for numbers such as 1.000 that can have either; empty
+ *     if the other columns decide
  * @param choice decisions about the rows
  * @param progress receives the progress of each reading
  */
@@ -43,6 +48,7 @@ public record InputFile(
         Map<String, String> targets,
         Set<String> leftOut,
         Set<String> nulls,
+        Optional<Character> decimalMark,
         TableChoice choice,
         Progress progress) {
     /** The most rows of all files together. */
@@ -64,6 +70,8 @@ public record InputFile(
     private static final int PROBLEMS_MAX = 1000;
     private static final int ROWS_PER_REPORT = 1000;
     private static final String TYPE = "Row";
+    private static final Pattern PARQUET = Pattern.compile("(?i).*\\.(parquet|pq)(\\.gz)?");
+    private static final Pattern JSON = Pattern.compile("(?i).*\\.(jsonl|ndjson|json)(\\.gz)?");
 
     /** MySQL and PostgreSQL write it for null, and no text has it. */
     private static final String DATABASE_NULL = "\\N";
@@ -123,8 +131,14 @@ public record InputFile(
                 layout.targets(),
                 layout.leftOut(),
                 new HashSet<>(nulls),
+                Optional.empty(),
                 TableChoice.NONE,
                 progress);
+    }
+
+    /** The same file, whose numbers have this decimal mark. */
+    public InputFile withDecimalMark(char mark) {
+        return new InputFile(path, targets, leftOut, nulls, Optional.of(mark), choice, progress);
     }
 
     /** The file's name without its folder. */
@@ -198,7 +212,7 @@ public record InputFile(
                     progress.read(name(), source.bytesRead(), source.bytesTotal().orElse(0));
                 }
                 switch (row.get()) {
-                    case Row.NodeRow values -> consumer.accept(values);
+                    case Row.NodeRow values -> consumer.accept(withNulls(values));
                     case Row.BadRow bad when problems.size() < PROBLEMS_MAX ->
                             problems.add(bad.violation());
                     default -> {}
@@ -210,6 +224,23 @@ public record InputFile(
             throw HedgerowException.refused(
                     Failure.ROWS_INVALID, "%s has invalid rows".formatted(path), problems);
         }
+    }
+
+    /** The reader of CSV replaces the null words itself, because it knows what is quoted. */
+    private Row.NodeRow withNulls(Row.NodeRow row) {
+        if (nulls.isEmpty() || !isTyped()) {
+            return row;
+        }
+        var values = new LinkedHashMap<String, @Nullable Object>(row.values());
+        values.replaceAll(
+                (_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
+        return new Row.NodeRow(
+                row.place(),
+                RowOperation.DEFAULT,
+                row.type(),
+                Optional.empty(),
+                Optional.empty(),
+                values);
     }
 
     /** About the length of a value as text. */
@@ -237,26 +268,33 @@ public record InputFile(
         }
     }
 
-    /** The types that the file declares for exact numbers, by column. */
-    Map<String, String> exactTypes() {
-        return isParquet() ? Parquet.exactTypes(path, ImportResources.account()) : Map.of();
+    /** The types that the file declares for strings and exact numbers, by column. */
+    Map<String, String> declaredTypes() {
+        return isParquet() ? Parquet.declaredTypes(path, ImportResources.account()) : Map.of();
+    }
+
+    /** Whether the format tells strings from numbers and nulls, which CSV does not. */
+    boolean isTyped() {
+        return isParquet() || isJson();
+    }
+
+    private boolean isJson() {
+        return JSON.matcher(name()).matches();
     }
 
     private boolean isParquet() {
-        return name().toLowerCase(Locale.ROOT).matches(".*\\.(parquet|pq)(\\.gz)?");
+        return PARQUET.matcher(name()).matches();
     }
 
     private RowSource open() {
-        String lower = name().toLowerCase(Locale.ROOT);
-        String plain = lower.replaceFirst("\\.gz$", "");
-        boolean json = plain.matches(".*\\.(jsonl|ndjson|json)");
+        boolean json = isJson();
         Set<String> words = new HashSet<>(nulls);
         words.addAll(List.of("", DATABASE_NULL));
         var layout = CsvLayout.node(TYPE + "=file").withFile(path).withNullWords(words);
         if (isParquet()) {
             return Parquet.open(path, ImportResources.account());
         }
-        if (plain.equals(lower)) {
+        if (!name().toLowerCase(Locale.ROOT).endsWith(".gz")) {
             return json ? JsonObjects.open(path) : Csv.open(layout);
         }
         InputStream unpacked = unpacked();

@@ -85,6 +85,11 @@ final class KeyIndex {
         return keys != null && keys.contains(Hash.of(key));
     }
 
+    /** Whether several rows of the table have the key. */
+    boolean isRepeated(TableLayout layout, List<Object> key) {
+        return repeated.getOrDefault(layout, Map.of()).containsKey(Hash.of(key));
+    }
+
     /** Whether the row is the one that counts among those with its key. */
     boolean counts(TableLayout layout, List<Object> key, long number) {
         Map<Long, Long> counting = repeated.getOrDefault(layout, Map.of());

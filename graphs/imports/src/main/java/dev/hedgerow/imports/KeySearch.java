@@ -134,7 +134,7 @@ final class KeySearch {
 
     private static boolean isPart(ColumnProfile column) {
         List<String> words = WordNames.words(column.name());
-        return column.format()
+        return column.apparentFormat()
                         .filter(f -> f == ValueFormat.DATE || f == ValueFormat.DATE_TIME)
                         .isPresent()
                 || (!words.isEmpty() && PART_WORDS.contains(words.getLast()));

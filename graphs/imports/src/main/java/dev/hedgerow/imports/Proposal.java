@@ -137,6 +137,21 @@ public final class Proposal {
         return converted.problems();
     }
 
+    /**
+     * The problems by which a load of {@link #rows} would drop or guess values:
+     *
+     * <ul>
+     *   <li>{@code REPEATED_KEY}: rows with the key of an earlier row, and other values;
+     *   <li>{@code NO_KEY}: values of a key or a reference that the key's type cannot hold;
+     *   <li>{@code UNCLEAR_NUMBER}: numbers whose separator only the property's type explains.
+     * </ul>
+     *
+     * The type of the last two is that of the property.
+     */
+    public List<RowProblem> losses() {
+        return converted.losses();
+    }
+
     /** Cypher queries for the graph, the best ones first. */
     public List<String> queries() {
         Map<String, Long> rows = new TreeMap<>();

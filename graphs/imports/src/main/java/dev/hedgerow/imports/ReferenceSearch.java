@@ -67,7 +67,7 @@ final class ReferenceSearch {
             boolean isClear =
                     found.size() == 1
                             || found.stream().anyMatch(c -> c.named)
-                            || column.format().filter(ValueFormat.TEXT::equals).isPresent();
+                            || column.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
             found.stream()
                     .filter(_ -> isClear)
                     .max(Comparator.comparingDouble(Candidate::order))
@@ -78,11 +78,11 @@ final class ReferenceSearch {
 
     private static Optional<Candidate> candidate(
             TableDraft draft, ColumnProfile column, TableDraft target) {
-        if (target.key.size() != 1 || column.format().isEmpty()) {
+        if (target.key.size() != 1 || column.apparentFormat().isEmpty()) {
             return Optional.empty();
         }
         ColumnProfile key = target.profile.column(target.key.getFirst()).orElseThrow();
-        ValueFormat format = column.format().orElseThrow();
+        ValueFormat format = column.apparentFormat().orElseThrow();
         boolean own = draft.key.equals(List.of(column.name()));
         boolean typed = format == ValueFormat.TEXT || format == ValueFormat.INTEGER;
         if (key == column
@@ -104,7 +104,7 @@ final class ReferenceSearch {
                         || (draft == target && ReferenceNames.isSelf(column.name()));
         boolean text =
                 format == ValueFormat.TEXT
-                        && key.format().filter(ValueFormat.TEXT::equals).isPresent();
+                        && key.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
         boolean role = draft != target && ReferenceNames.isRole(column.name());
         return named || role || (text && !(own && draft.profile.isNamedAsKey(column)))
                 ? Optional.of(new Candidate(column, target, key.distinct().orElseThrow(), named))

@@ -9,7 +9,9 @@ import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.Hash;
+import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.imports.column.NumberDoubt;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,7 @@ final class RowConversion {
     private final KeyIndex index;
     private final Optional<CurrentGraph> current;
     private final RowProblems problems = new RowProblems();
+    private final RowProblems losses = new RowProblems();
     private final Map<NodeType, LongSet> created = new LinkedHashMap<>();
     private final Map<End, long[]> matches = new LinkedHashMap<>();
     private final RowFiles output;
@@ -63,9 +67,11 @@ final class RowConversion {
                 problems.addNonFinite(layout);
                 layout.properties()
                         .forEach((property, column) -> problems.addDoubt(layout, property, column));
+                findGuesses(layout);
+                var contents = new LongMap();
                 RowPosition.read(
                         layout.table(),
-                        (row, position) -> convert(layout, row, position),
+                        (row, position) -> convert(layout, row, position, contents),
                         output::close);
             }
             current.filter(_ -> !options.sync())
@@ -74,7 +80,7 @@ final class RowConversion {
         }
         var files = new ArrayList<>(output.files());
         files.addAll(more.files());
-        return new ConvertedRows(files, problems.all(), incomplete(), references());
+        return new ConvertedRows(files, problems.all(), losses.all(), incomplete(), references());
     }
 
     /** The properties that new rows lack: of created nodes, and without a column in a file. */
@@ -94,17 +100,84 @@ final class RowConversion {
         return incomplete;
     }
 
-    private void convert(TableLayout layout, Row.NodeRow row, RowPosition position) {
+    private void findGuesses(TableLayout layout) {
+        BiConsumer<Property, ColumnProfile> check =
+                (property, column) -> {
+                    if (property.type().isNumber()
+                            && column.doubt().equals(Optional.of(NumberDoubt.SEPARATOR))) {
+                        losses.addDoubt(layout, property, column);
+                    }
+                };
+        layout.properties().forEach(check);
+        layout.ends().forEach(end -> check.accept(end.target().key().getFirst(), end.column()));
+    }
+
+    /** Checks the key of a row that is left out, and the ends of its edge. */
+    private void findInvalidKeys(TableLayout layout, Row.NodeRow row) {
+        for (Property property : layout.type().key()) {
+            ColumnProfile column = layout.properties().get(property);
+            if (column != null) {
+                findInvalidKey(layout, property, column, row);
+            }
+        }
+        if (layout.isEdge()) {
+            layout.ends()
+                    .forEach(end ->
+                            findInvalidKey(
+                                    layout, end.target().key().getFirst(), end.column(), row));
+        }
+    }
+
+    private void findInvalidKey(
+            TableLayout layout, Property key, ColumnProfile column, Row.NodeRow row) {
+        Object cell = row.values().get(column.name());
+        if (CellValue.isInvalidKey(key, column, cell)) {
+            losses.add(
+                    RowProblem.Kind.NO_KEY,
+                    layout,
+                    column.name(),
+                    key.type().toString(),
+                    example(cell, row));
+        }
+    }
+
+    private static String example(@Nullable Object value, Row.NodeRow row) {
+        return "%s in line %d".formatted(value, row.place().line());
+    }
+
+    /** The hash of all that a row writes: its values and its references. */
+    private static long content(TableLayout layout, Row.NodeRow row, RowPosition position) {
+        List<Optional<Object>> ends =
+                layout.ends().stream().map(end -> KeyIndex.end(end, row)).toList();
+        return Hash.ofValue(List.of(values(layout, row, position), ends));
+    }
+
+    /**
+     * @param contents for each repeated key, the hash of the last row with it so far
+     */
+    private void convert(
+            TableLayout layout, Row.NodeRow row, RowPosition position, LongMap contents) {
         Optional<List<Object>> identity = KeyIndex.identity(layout, row, position);
         if (identity.isEmpty()) {
             RowProblem.Kind kind =
                     layout.isEdge() ? RowProblem.Kind.NO_END : RowProblem.Kind.NO_KEY;
             problems.add(kind, layout, keyColumns(layout), row.place());
+            findInvalidKeys(layout, row);
             return;
         }
         List<Object> key = identity.get();
+        if (index.isRepeated(layout, key)) {
+            long content = content(layout, row, position);
+            if (contents.put(Hash.of(key), content).orElse(content) != content) {
+                losses.add(
+                        RowProblem.Kind.REPEATED_KEY,
+                        layout,
+                        keyColumns(layout),
+                        example(text(key), row));
+            }
+        }
         if (!index.counts(layout, key, position.inTable())) {
-            String example = "%s in line %d".formatted(text(key), row.place().line());
+            String example = example(text(key), row);
             problems.add(RowProblem.Kind.REPEATED_KEY, layout, keyColumns(layout), example);
             return;
         }
@@ -181,6 +254,7 @@ final class RowConversion {
             return Optional.empty();
         }
         if (key.isEmpty()) {
+            findInvalidKey(layout, end.target().key().getFirst(), end.column(), row);
             matches.computeIfAbsent(end, _ -> new long[2])[0]++;
             problems.add(
                     RowProblem.Kind.NO_NODE,

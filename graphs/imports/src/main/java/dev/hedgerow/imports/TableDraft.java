@@ -76,7 +76,7 @@ final class TableDraft {
                             .flatMap(ColumnProfile::format)
                             .filter(key ->
                                     key == ValueFormat.TEXT
-                                            || column.format().equals(Optional.of(key)))
+                                            || column.apparentFormat().equals(Optional.of(key)))
                             .isPresent();
             return fits && values == rows;
         }

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a file with the profiles of their columns, and the column that identifies a row.
@@ -72,6 +74,8 @@ final class TableProfile {
         var columns = new LinkedHashMap<String, ColumnProfile>();
         long[] rows = {0};
         for (InputFile file : files) {
+            BiConsumer<ColumnProfile, @Nullable Object> add =
+                    file.isTyped() ? ColumnProfile::addTyped : ColumnProfile::add;
             file.read(row -> {
                 if (rowsBefore + ++rows[0] > InputFile.ROWS_MAX) {
                     throw HedgerowException.of(
@@ -81,27 +85,31 @@ final class TableProfile {
                 }
                 row.values()
                         .forEach((name, value) ->
-                                columns.computeIfAbsent(name, ColumnProfile::new).add(value));
+                                add.accept(
+                                        columns.computeIfAbsent(name, ColumnProfile::new), value));
             });
             file.leftOut().forEach(columns::remove);
-            file.exactTypes()
+            file.declaredTypes()
                     .forEach((column, declared) ->
                             Optional.ofNullable(columns.get(column))
-                                    .ifPresent(profile -> profile.setExactType(declared)));
+                                    .ifPresent(profile -> profile.setDeclaredType(declared)));
             file.choice()
                     .types()
                     .forEach((column, chosen) ->
                             Optional.ofNullable(columns.get(column))
                                     .ifPresent(profile -> profile.setType(chosen)));
         }
-        shareDecimalMark(columns.values());
+        shareDecimalMark(columns.values(), files.getFirst().decimalMark());
         return new TableProfile(type, files, columns, rows[0]);
     }
 
-    /** If the columns agree on a decimal mark, it decides what 1.000 is in the others. */
-    private static void shareDecimalMark(Collection<ColumnProfile> columns) {
+    /** The given decimal mark, or else one that the columns agree on, decides what 1.000 is. */
+    private static void shareDecimalMark(
+            Collection<ColumnProfile> columns, Optional<Character> given) {
         Set<DecimalMark> marks = EnumSet.noneOf(DecimalMark.class);
-        columns.forEach(column -> column.decimalMark().ifPresent(marks::add));
+        given.ifPresentOrElse(
+                mark -> marks.add(mark == ',' ? DecimalMark.COMMA : DecimalMark.POINT),
+                () -> columns.forEach(column -> column.decimalMark().ifPresent(marks::add)));
         if (marks.size() == 1) {
             marks.forEach(mark -> columns.forEach(column -> column.setFileMark(mark)));
         }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -177,5 +178,102 @@ class LosslessImportTest {
         assertThat(proposal.schema().toString())
                 .isEqualTo(Schemas.parse("s.pg", schema).toString());
         assertThat(rows(proposal)).contains("\"writer\":\"Ann\"");
+    }
+
+    @Test
+    void declaredStringsOfParquetStayAsTheyAre() throws IOException, URISyntaxException {
+        Proposal proposal = proposal(parquet("strings"));
+
+        assertThat(proposal.schema().toString())
+                .contains("version: String\n", "label: String", "bytes: String", "day: Date");
+        assertThat(rows(proposal)).contains("\"1.10\"", "\"NA\"", "\"1.1\"", "\"2026/1/2\"");
+    }
+
+    @Test
+    void quotedStringsOfJsonAreNoNumbersAndNoNulls() throws IOException {
+        String text =
+                """
+                {"id": 1, "version": "1.10", "size": 5, "mark": "-", "day": "2026-01-02", "end": "2026-01-02"}
+                {"id": 2, "version": "1.1", "size": "NA", "mark": "-", "day": null, "end": "unknown"}
+                """;
+
+        Proposal proposal = proposal(csv("items.jsonl", text));
+
+        assertThat(proposal.schema().toString())
+                .contains("version: String", "size: String", "mark: String")
+                .contains("day: Date?", "end: String");
+        assertThat(rows(proposal)).contains("\"1.10\"", "\"1.1\"", "\"NA\"", "\"unknown\"");
+    }
+
+    @Test
+    void quotedNullWordIsNullOnlyOnRequest() throws IOException {
+        String schema = "node Item { id: I64 @key  price: Decimal(18,2)? }";
+        Path file =
+                csv("items.jsonl", "{\"id\":1,\"price\":\"12,50\"}\n{\"id\":2,\"price\":\"NA\"}\n");
+        var input = InputFile.parse(file.toString(), List.of("NA"), InputFile.Progress.NONE);
+
+        assertThat(rows(again(schema, file))).contains("\"price\":12.50", "\"price\":\"NA\"");
+        assertThat(rows(Proposal.of(List.of(input), ImportOptions.DEFAULT, folder)))
+                .contains("\"price\":null");
+    }
+
+    @Test
+    void mapWithARepeatedKeyIsRejected() {
+        assertThatThrownBy(() -> proposal(parquet("repeated-map-key")))
+                .hasMessageContaining("column 'tags' has a map with a repeated key");
+    }
+
+    private List<String> losses(String file, String text) throws IOException {
+        String schema =
+                """
+                node Shop { id: I64 @key  price: Decimal(18,2)?  note: String? }
+                edge HasOwner: Shop -> Shop @description("column owner")
+                edge Route: Shop -> Shop { km: I64? }
+                """;
+        return again(schema, csv(file, text)).losses().stream()
+                .map(each -> "%s %s %s".formatted(each.kind(), each.column(), each.examples()))
+                .toList();
+    }
+
+    @Test
+    void separatorThatOnlyTheTypeExplainsIsALoss() throws IOException {
+        assertThat(losses("shops.csv", "id,price,note,owner\n1,1.605,1.605,1.000\n"))
+                .containsExactly("UNCLEAR_NUMBER price [1.605]", "UNCLEAR_NUMBER owner [1.000]");
+        assertThat(losses("shops.csv", "id,price\n1,1.600\n2,1.5\n")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'.', 1.605", "',', 1605"})
+    void givenDecimalMarkDecides(char mark, String number) throws IOException {
+        InputFile file = inputs(csv("shops.csv", "id,price\n1,1.605\n")).getFirst();
+        var schema = Schemas.parse("s.pg", "node Shop { id: I64 @key  price: Decimal(18,4) }");
+
+        Proposal proposal =
+                Proposal.of(
+                        List.of(file.withDecimalMark(mark)), schema, ImportOptions.DEFAULT, folder);
+
+        assertThat(proposal.losses()).isEmpty();
+        assertThat(rows(proposal)).contains("\"price\":" + number + "}");
+    }
+
+    @Test
+    void repeatedKeyIsALossOnlyWithOtherValues() throws IOException {
+        assertThat(
+                        losses(
+                                "shops.csv",
+                                "id,price,owner\n1,1.5,\n1,1.50,\n2,3,\n2,4,\n3,5,1\n3,5,2\n"))
+                .containsExactly("REPEATED_KEY id [2 in line 5, 3 in line 7]");
+        assertThat(losses("routes.csv", "from,to,km\n1,2,5\n1,2,\n2,1,5\n2,1,5\n"))
+                .containsExactly("REPEATED_KEY from, to [1, 2 in line 3]");
+    }
+
+    @Test
+    void keyOfAnotherTypeIsALoss() throws IOException {
+        assertThat(losses("shops.csv", "id,owner\nA17,\n9223372036854775815,\n1,B2\n2,NA\n,1\n"))
+                .containsExactly(
+                        "NO_KEY id [A17 in line 2, 9223372036854775815 in line 3]",
+                        "NO_KEY owner [B2 in line 4]");
+        assertThat(losses("routes.csv", "from,to\n1,A17\n"))
+                .containsExactly("NO_KEY to [A17 in line 2]");
     }
 }

@@ -26,7 +26,13 @@ class TableChoiceTest {
             throws IOException {
         Path path = Files.writeString(folder.resolve(name), content);
         return new InputFile(
-                path, targets, Set.of("town"), Set.of(), choice, InputFile.Progress.NONE);
+                path,
+                targets,
+                Set.of("town"),
+                Set.of(),
+                Optional.empty(),
+                choice,
+                InputFile.Progress.NONE);
     }
 
     private Proposal proposal() throws IOException {
@@ -84,6 +90,7 @@ class TableChoiceTest {
                         Map.of(),
                         Set.of(),
                         Set.of(),
+                        Optional.empty(),
                         TableChoice.NONE,
                         InputFile.Progress.NONE);
 

@@ -110,7 +110,7 @@ class ImportTest {
         write("events-02.csv", "kind,amount", "out,7", "out,7");
         assertThat(run("import", "events", "events-01.csv", "--yes").code()).isZero();
         assertThat(run("import", "events", "events-02.csv", "--yes").out())
-                .contains("2 Event added")
+                .contains("2 Event inserted")
                 .doesNotContain("updated");
 
         write("events-02.csv", "kind,amount", "in,1", "in,1");
@@ -118,5 +118,41 @@ class ImportTest {
 
         assertThat(refused.code()).isNotZero();
         assertThat(refused.err()).contains("give the file a new name");
+    }
+
+    @Test
+    void laterImportDoesNotGuessASeparator() throws IOException {
+        write("prices.csv", "id,price", "1,1.50", "2,1.60");
+        assertThat(run("import", "fuel", "prices.csv", "--yes").code()).isZero();
+        write("prices.csv", "id,price", "1,1.605");
+
+        Result refused = run("import", "fuel", "prices.csv", "--yes");
+
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.err()).contains("1.605", "--decimal-mark");
+        assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes").code())
+                .as("Decimal(18,2) cannot hold 1.605")
+                .isNotZero();
+        assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "comma", "--yes").out())
+                .contains("→ 1605.00");
+    }
+
+    @Test
+    void laterImportDropsNoRowBecauseOfItsKey() throws IOException {
+        write("meters.csv", "id,level", "1,10", "2,20");
+        assertThat(run("import", "grid", "meters.csv", "--yes").code()).isZero();
+        write("meters.csv", "id,level", "3,30", "3,31", "A17,40");
+
+        Result refused = run("import", "grid", "meters.csv", "--yes");
+
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.err()).contains("A17", "--repeated", "@key(source_file, row_number)");
+        write("meters.csv", "id,level", "3,30", "3,31");
+        assertThat(run("import", "grid", "meters.csv", "--repeated", "last", "--yes").out())
+                .contains("1 Meter inserted");
+        write(
+                "all.pg",
+                "node Meter { id: I64  level: I64  source_file: String  row_number: I64  @key(source_file, row_number) }");
+        assertThat(run("import", "all", "meters.csv", "--yes").out()).contains("2 Meter");
     }
 }

@@ -7,13 +7,16 @@ import dev.hedgerow.api.Schema.Plan;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedWriter;
@@ -44,6 +47,7 @@ final class GraphUpdate {
                 new ImportOptions(
                         rules.repeated(), rules.missing(), rules.sync(), Optional.of(current));
         Proposal proposal = Proposal.of(context.files(), schema(), options, folder);
+        refuseLosses(proposal);
         String text = Schemas.print(proposal.schema());
         Plan plan = graph.planSchema(request(text, branch));
         if (!plan.refusals().isEmpty()) {
@@ -75,6 +79,52 @@ final class GraphUpdate {
             return 1;
         }
         return write(proposal, plan, text, folder);
+    }
+
+    /** Earlier files decided the keys and types, and nobody reads the notes of a daily job. */
+    private void refuseLosses(Proposal proposal) {
+        boolean hasRule = context.rules().chosen().isPresent();
+        List<Violation> losses =
+                proposal.losses().stream()
+                        .filter(loss -> !(hasRule && loss.kind() == RowProblem.Kind.REPEATED_KEY))
+                        .map(this::violation)
+                        .toList();
+        if (!losses.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.ROWS_INVALID,
+                    "The import into %s would drop or guess values; nothing was written"
+                            .formatted(context.address()),
+                    losses);
+        }
+    }
+
+    private Violation violation(RowProblem loss) {
+        String rows = TextFormat.plural(loss.rows(), "row");
+        String examples = String.join(", ", loss.examples());
+        return switch (loss.kind()) {
+            case REPEATED_KEY ->
+                    new Violation(
+                            loss.table(),
+                            "%s with the %s of another row but other values, such as %s"
+                                    .formatted(rows, loss.column(), examples),
+                            "to keep one row of each key, add --repeated first or --repeated last. To keep all, import into a new graph"
+                                    + " NAME, and in NAME.pg replace the key of %s with 'source_file: String  row_number: I64  @key(source_file, row_number)'"
+                                            .formatted(loss.type()));
+            case UNCLEAR_NUMBER ->
+                    new Violation(
+                            loss.table(),
+                            "%s has values such as %s, whose separator can mean thousands or decimals"
+                                    .formatted(loss.column(), examples),
+                            "add --decimal-mark point or --decimal-mark comma. If %s has too few decimals, import all files into a new graph with that option"
+                                    .formatted(loss.type()));
+            case NO_KEY ->
+                    new Violation(
+                            loss.table(),
+                            "%s whose %s does not fit the key's type %s, such as %s"
+                                    .formatted(rows, loss.column(), loss.type(), examples),
+                            "correct these values, or import into a new graph NAME whose key is a String in NAME.pg");
+            default -> throw new IllegalStateException("Not a loss: " + loss.kind());
+        };
     }
 
     /** Without a key, a changed row is usually a new one that has the position of an old one. */

@@ -11,6 +11,7 @@ import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +34,12 @@ public final class ImportCommand {
 
             'hedgerow help loading-files' explains what becomes a type, a key and an edge.
             """;
+
+    /** The values of {@code --decimal-mark}. */
+    enum DecimalMark {
+        POINT,
+        COMMA
+    }
 
     private final Session session;
 
@@ -60,9 +67,15 @@ public final class ImportCommand {
             @Option(
                             names = "--repeated",
                             paramLabel = "last|first",
-                            defaultValue = "last",
-                            description = "Which of several rows with the same key counts")
-                    RepeatedKeys repeated,
+                            description =
+                                    "Which of several rows with the same key counts; without it, the last one in a new graph, and an update fails if they differ")
+                    @Nullable RepeatedKeys repeated,
+            @Option(
+                            names = "--decimal-mark",
+                            paramLabel = "point|comma",
+                            description =
+                                    "The decimal mark, for numbers such as 1.605 that can be read both ways")
+                    @Nullable DecimalMark mark,
             @Option(
                             names = "--null",
                             paramLabel = "WORD",
@@ -78,8 +91,15 @@ public final class ImportCommand {
                     (name, bytes, total) ->
                             bar.show("reading " + name, bytes, total, TextFormat.bytes(bytes));
             List<InputFile> inputs =
-                    files.stream().map(file -> InputFile.parse(file, words, progress)).toList();
-            var rules = new ImportContext.Rules(yes, sync, missing, repeated);
+                    files.stream()
+                            .map(file -> InputFile.parse(file, words, progress))
+                            .map(file ->
+                                    mark == null
+                                            ? file
+                                            : file.withDecimalMark(
+                                                    mark == DecimalMark.COMMA ? ',' : '.'))
+                            .toList();
+            var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             var context = new ImportContext(session, graphAddress, inputs, rules, bar);
             return exists
                     ? new GraphUpdate(context).run(folder.path())

@@ -37,8 +37,16 @@ record ImportContext(
         ProgressBar progressBar) {
     private static final String MESSAGE = "import ";
 
-    /** The options of the command. */
-    record Rules(boolean yes, boolean sync, MissingNodes missing, RepeatedKeys repeated) {}
+    /**
+     * The options of the command.
+     *
+     * @param chosen the value of {@code --repeated}, if it is given
+     */
+    record Rules(boolean yes, boolean sync, MissingNodes missing, Optional<RepeatedKeys> chosen) {
+        RepeatedKeys repeated() {
+            return chosen.orElse(RepeatedKeys.LAST);
+        }
+    }
 
     GraphClient graph() {
         return session.node().graph(address.graph());

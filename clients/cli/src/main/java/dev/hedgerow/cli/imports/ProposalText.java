@@ -131,7 +131,7 @@ final class ProposalText {
                 + ": "
                 + switch (problem.kind()) {
                     case REPEATED_KEY ->
-                            "%s with the %s of another row, such as %s; the last row counts (--repeated first changes that)"
+                            "%s with the %s of another row, such as %s; the last row counts, or the first with --repeated first"
                                     .formatted(rows, column, examples);
                     case CREATED_NODE ->
                             "%s with a %s that is no known %s, such as %s; the import creates %s with only a key (--missing skip leaves these references out)"

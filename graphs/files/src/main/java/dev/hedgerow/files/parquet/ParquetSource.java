@@ -103,13 +103,13 @@ public final class ParquetSource implements RowSource {
         return read;
     }
 
-    /** See {@link Parquet#exactTypes}. */
-    public Map<String, String> exactTypes() {
+    /** See {@link Parquet#declaredTypes}. */
+    public Map<String, String> declaredTypes() {
         var types = new LinkedHashMap<String, String>();
         try {
             for (Field column : schema.children()) {
                 if (!column.isRepeated()) {
-                    ParquetValue.exactType(column)
+                    ParquetValue.declaredType(column)
                             .ifPresent(type -> types.put(column.name(), type));
                 }
             }

@@ -72,10 +72,7 @@ final class ParquetValue {
         if (field.element().getType() == Type.INT96) {
             return ParquetValue::impalaTimestamp;
         }
-        if (logical.isSetSTRING()
-                || logical.isSetENUM()
-                || logical.isSetJSON()
-                || field.is(ConvertedType.UTF8, ConvertedType.ENUM, ConvertedType.JSON)) {
+        if (isString(field)) {
             return ParquetValue::text;
         }
         if (isDecimal(field)) {
@@ -108,8 +105,11 @@ final class ParquetValue {
         return Double.isFinite(number) ? BigDecimal.valueOf(number) : (Object) number;
     }
 
-    /** The type in the schema language of a column whose numbers neither I64 nor F64 can hold. */
-    static Optional<String> exactType(Field field) {
+    /** The type in the schema language of a column whose values alone would suggest another. */
+    static Optional<String> declaredType(Field field) {
+        if (isString(field)) {
+            return Optional.of("String");
+        }
         if (isUnsigned(field) && field.element().getType() == Type.INT64) {
             return Optional.of("U64");
         }
@@ -120,6 +120,14 @@ final class ParquetValue {
         return isDecimal(field) && precision > 0 && precision <= 38 && scale(field) <= precision
                 ? Optional.of("Decimal(%d,%d)".formatted(precision, scale(field)))
                 : Optional.empty();
+    }
+
+    private static boolean isString(Field field) {
+        LogicalType logical = field.logical();
+        return logical.isSetSTRING()
+                || logical.isSetENUM()
+                || logical.isSetJSON()
+                || field.is(ConvertedType.UTF8, ConvertedType.ENUM, ConvertedType.JSON);
     }
 
     private static boolean isUnsigned(Field field) {

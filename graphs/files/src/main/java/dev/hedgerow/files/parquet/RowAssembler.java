@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -32,7 +33,7 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
     private long bytes;
 
     RowAssembler(Field schema) {
-        root = new Group(schema, false, _ -> bytes = 0);
+        root = new Group(schema, Optional.empty(), false, _ -> bytes = 0);
     }
 
     @Override
@@ -81,17 +82,26 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
 
     private final class Group extends GroupConverter {
         private final Field field;
+
+        /** The top-level column that contains the group; empty for the root. */
+        private final Optional<String> column;
+
         private final boolean isWrapper;
         private final Consumer<@Nullable Object> parent;
         private final List<Converter> children = new ArrayList<>();
         private final @Nullable Object[] values;
 
-        Group(Field field, boolean isWrapper, Consumer<@Nullable Object> parent) {
+        Group(
+                Field field,
+                Optional<String> column,
+                boolean isWrapper,
+                Consumer<@Nullable Object> parent) {
             if (field.logical().isSetVARIANT()) {
                 throw new IllegalArgumentException(
                         "column '%s' is a VARIANT: write it as JSON".formatted(field.name()));
             }
             this.field = field;
+            this.column = column;
             this.isWrapper = isWrapper;
             this.parent = parent;
             values = new Object[field.children().size()];
@@ -103,7 +113,11 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
                                 : value -> values[index] = value;
                 children.add(
                         child.isGroup()
-                                ? new Group(child, isList(field) && wrapsElement(field), sink)
+                                ? new Group(
+                                        child,
+                                        Optional.of(column.orElse(child.name())),
+                                        isList(field) && wrapsElement(field),
+                                        sink)
                                 : new Leaf(child, sink));
             }
         }
@@ -148,7 +162,13 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
             var map = new LinkedHashMap<String, @Nullable Object>();
             for (Object entry : entries(0)) {
                 var parts = ((Map<?, ?>) Objects.requireNonNull(entry)).values().iterator();
-                map.put(String.valueOf(parts.next()), parts.hasNext() ? parts.next() : null);
+                String key = String.valueOf(parts.next());
+                if (map.containsKey(key)) {
+                    throw new IllegalArgumentException(
+                            "column '%s' has a map with a repeated key: write it as a list of structs"
+                                    .formatted(column.orElseThrow()));
+                }
+                map.put(key, parts.hasNext() ? parts.next() : null);
             }
             return map;
         }

@@ -61,6 +61,9 @@ public final class ColumnProfile {
     private static final Set<ValueFormat> AMOUNTS =
             EnumSet.of(ValueFormat.AMOUNT_POINT, ValueFormat.AMOUNT_COMMA);
 
+    private static final Set<ValueFormat> MOMENTS =
+            EnumSet.range(ValueFormat.DATE, ValueFormat.MONTH_FIRST);
+
     private static final Set<ValueFormat> WITH_POINT =
             EnumSet.of(
                     ValueFormat.DECIMAL,
@@ -87,7 +90,9 @@ public final class ColumnProfile {
     private long nonFinite;
     private final Set<String> nonFiniteWords = new TreeSet<>();
     private int wholeDigits;
-    private Optional<String> exactType = Optional.empty();
+    private Optional<String> declaredType = Optional.empty();
+    private boolean hasStrings;
+    private boolean mustBeText;
     private boolean hasFewValues;
     private Optional<DecimalMark> fileMark = Optional.empty();
     private Optional<String> chosenType = Optional.empty();
@@ -125,6 +130,20 @@ public final class ColumnProfile {
             keepFormats(value);
         }
         distinct.ifPresent(set -> addDistinct(set, value));
+    }
+
+    /** Adds the value of the next row of a file that tells strings from numbers and nulls. */
+    public void addTyped(@Nullable Object cell) {
+        add(cell);
+        if (cell instanceof String) {
+            hasStrings = true;
+            mustBeText |= isNullWord(cell);
+        }
+    }
+
+    /** Whether {@link #addTyped} got a string. */
+    public boolean hasStrings() {
+        return hasStrings;
     }
 
     private void keepFormats(Object value) {
@@ -192,8 +211,19 @@ public final class ColumnProfile {
         return value instanceof String text && NULL_WORDS.contains(text.strip());
     }
 
-    /** The format of all values; empty if the column has no value. */
+    /**
+     * The format of all values; empty if the column has no value. The strings of a typed file are
+     * text, except for dates and times, which JSON has no type for.
+     */
     public Optional<ValueFormat> format() {
+        Optional<ValueFormat> apparent = apparentFormat();
+        return hasStrings && (mustBeText || apparent.filter(MOMENTS::contains).isEmpty())
+                ? Optional.of(ValueFormat.TEXT)
+                : apparent;
+    }
+
+    /** The format that the values look like, also if their file says that they are strings. */
+    public Optional<ValueFormat> apparentFormat() {
         if (values == 0) {
             return nullWords.keySet().stream().anyMatch(WORDS::contains)
                     ? Optional.of(ValueFormat.TEXT)
@@ -237,7 +267,7 @@ public final class ColumnProfile {
         return Optional.of(comma ? DecimalMark.COMMA : DecimalMark.POINT);
     }
 
-    /** Sets the decimal mark of the other columns, for values that show none. */
+    /** Sets the decimal mark of the file, for values that show none. */
     public void setFileMark(DecimalMark mark) {
         fileMark = Optional.of(mark);
     }
@@ -266,7 +296,7 @@ public final class ColumnProfile {
 
     /** The currency of all values. */
     public Optional<String> currency() {
-        return format().filter(AMOUNTS::contains).flatMap(_ -> amounts.currency());
+        return apparentFormat().filter(AMOUNTS::contains).flatMap(_ -> amounts.currency());
     }
 
     /** Whether the values can identify rows. Numbers in doubt are quantities or amounts. */
@@ -280,11 +310,12 @@ public final class ColumnProfile {
     }
 
     /**
-     * Sets the type that the file declares. It applies if the numbers need more than the usual
-     * types.
+     * Sets the type that the file declares. String always applies, others if the numbers need more
+     * than the usual types.
      */
-    public void setExactType(String type) {
-        exactType = Optional.of(type);
+    public void setDeclaredType(String type) {
+        declaredType = Optional.of(type);
+        mustBeText |= type.equals(ValueFormat.TEXT.type());
     }
 
     /** The number of cells with NaN or an infinity, which count as null. */
@@ -311,12 +342,12 @@ public final class ColumnProfile {
                 yield isCount ? "I64" : scale <= 2 ? "Decimal(18,2)" : "Decimal(18,4)";
             }
             case EXACT ->
-                    exactType.orElse(
+                    declaredType.orElse(
                             "Decimal(%d,%d)"
                                     .formatted(
                                             ValueFormat.EXACT_DIGITS,
                                             scales.getOrDefault(format, 0)));
-            case REAL, TEXT -> exactType.orElse(format.type());
+            case REAL, TEXT -> declaredType.orElse(format.type());
             default -> format.type();
         };
     }

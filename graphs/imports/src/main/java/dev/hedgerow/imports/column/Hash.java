@@ -1,6 +1,9 @@
 package dev.hedgerow.imports.column;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * 64-bit hashes of values. Two different values among five million have the same hash with a
@@ -18,6 +21,28 @@ public final class Hash {
             hash = mixed(hash ^ of(value.toString()));
         }
         return hash;
+    }
+
+    /** The hash of a raw value. The order of a map and the scale of a number do not matter. */
+    public static long ofValue(@Nullable Object value) {
+        return switch (value) {
+            case null -> 0;
+            case String text -> of(text);
+            case BigDecimal number -> ~of(number.stripTrailingZeros().toString());
+            case List<?> list -> {
+                long hash = FIRST;
+                for (Object element : list) {
+                    hash = mixed(hash + 1) ^ ofValue(element);
+                }
+                yield mixed(hash);
+            }
+            case Map<?, ?> map ->
+                    map.entrySet().stream()
+                            .mapToLong(
+                                    e -> mixed(mixed(ofValue(e.getKey())) ^ ofValue(e.getValue())))
+                            .reduce(~FIRST, Long::sum);
+            default -> ~of(value.toString());
+        };
     }
 
     public static long of(String text) {

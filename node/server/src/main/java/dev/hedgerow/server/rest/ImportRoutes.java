@@ -206,7 +206,7 @@ final class ImportRoutes {
                         choice.flatMap(FileChoice::key).orElse(List.of()),
                         types,
                         edges);
-        return new InputFile(path, targets, leftOut, Set.of(), table, progress);
+        return new InputFile(path, targets, leftOut, Set.of(), Optional.empty(), table, progress);
     }
 
     /** Writes the rows of a graph to a file. Returns its schema. */
