@@ -1249,7 +1249,7 @@ export interface ReviewEffect {
     violations: Violation[];
     /** Checks of `into` that have rows on the result, or cannot run on it */
     failedChecks: string[];
-    /** Checks that the merge adds, alters or removes */
+    /** Checks that the merge adds, alters or removes, or whose names it renames */
     changedChecks: string[];
     /** Why the protection of `into` does not let the caller merge */
     objection?: string;

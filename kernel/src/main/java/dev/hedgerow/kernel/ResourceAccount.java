@@ -41,6 +41,26 @@ public interface ResourceAccount {
         return work.get();
     }
 
+    /** Runs work with this account as the {@linkplain #current current} one. */
+    default <T> T bind(Supplier<T> work) {
+        return ScopedValue.where(Scope.CURRENT, this).call(work::get);
+    }
+
+    /**
+     * The account of the running request, or {@link #UNLIMITED}. It is a scoped value, like
+     * PostgreSQL's current memory context, for code that collects rows far below the use case.
+     */
+    static ResourceAccount current() {
+        return Scope.CURRENT.orElse(UNLIMITED);
+    }
+
+    /** Hides the scoped value, which an interface cannot. */
+    final class Scope {
+        private static final ScopedValue<ResourceAccount> CURRENT = ScopedValue.newInstance();
+
+        private Scope() {}
+    }
+
     /** An account with a fixed limit of bytes, and no scheduling. */
     static ResourceAccount upTo(long max) {
         return new ResourceAccount() {

@@ -201,7 +201,9 @@ public final class GraphVersions {
     }
 
     private boolean awaitIdle(Key key, Deadline deadline) {
-        await(() -> !(entries.get(key) instanceof Entry entry && entry.busy), deadline);
+        await(
+                () -> Optional.ofNullable(entries.get(key)).filter(entry -> entry.busy).isEmpty(),
+                deadline);
         return true;
     }
 

@@ -32,6 +32,7 @@ public final class RunningQueries {
      *
      * @param cypher the first 1,000 characters of its text
      * @param changes the branch that it changes; empty for a query that only reads
+     * @param owner the token that started it
      */
     public record RunningQuery(
             String id,
@@ -39,7 +40,8 @@ public final class RunningQueries {
             GraphId graph,
             String cypher,
             Instant since,
-            Optional<String> changes) {}
+            Optional<String> changes,
+            String owner) {}
 
     /** A query from its beginning to its end. */
     final class Entry implements AutoCloseable {
@@ -63,7 +65,8 @@ public final class RunningQueries {
                             query.graph(),
                             query.cypher(),
                             query.since(),
-                            Optional.of(branch));
+                            Optional.of(branch),
+                            query.owner());
         }
 
         @Override
@@ -87,7 +90,8 @@ public final class RunningQueries {
                                 graph.id(),
                                 text.substring(0, Math.min(text.length(), TEXT_MAX)),
                                 environment.clock().instant(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                request.owner()));
         if (entries.putIfAbsent(entry.query.id(), entry) != null) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,

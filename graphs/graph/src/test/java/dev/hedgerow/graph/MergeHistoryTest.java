@@ -9,6 +9,7 @@ import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import java.nio.file.Path;
@@ -256,5 +257,28 @@ class MergeHistoryTest {
 
         assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "a")))
                 .isInstanceOf(Conflicts.class);
+    }
+
+    @Test
+    void listingsOfLargeRowsEndEarlyOrFailWithinTheirAccount() {
+        apply("dev", "text: String?", "");
+        for (int i = 0; i < 12; i++) {
+            test.commitTo("dev", test.person("p" + i, "text", "x".repeat(900_000)));
+        }
+        var dev = new ViewAddress.Head("dev");
+
+        Difference first = test.graph.diff(ViewAddress.MAIN, dev, Difference.Selection.first(100));
+        var rest = new Difference.Selection(Optional.empty(), Optional.empty(), first.next(), 100);
+
+        assertThat(first.changes()).hasSize(9);
+        assertThat(test.graph.diff(ViewAddress.MAIN, dev, rest).changes()).hasSize(3);
+        try (GraphView view = test.graph.view(dev)) {
+            var type = view.schema().node("Person").orElseThrow();
+            assertThat(view.nodes(type)).hasSize(15);
+            assertThatThrownBy(() ->
+                            ResourceAccount.upTo(4 << 20)
+                                    .bind(() -> view.find(type, Map.of(), Optional.empty(), 100)))
+                    .hasMessageContaining("more than 4 MiB");
+        }
     }
 }

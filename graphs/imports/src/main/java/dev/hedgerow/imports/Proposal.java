@@ -1,8 +1,6 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.column.ColumnProfile;
-import dev.hedgerow.imports.column.ImportResources;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A schema for files of rows, and the rows as nodes and edges of it. */
@@ -57,15 +54,6 @@ public final class Proposal {
                                         .extended(new CurrentGraph(schema, export)))
                         .orElse(schema);
         return mapped(tables, extended, options, folder);
-    }
-
-    /**
-     * Charges the memory and CPU of work with proposals and input files to an account.
-     *
-     * @param work must not return a proposal, which holds the memory
-     */
-    public static <T> T charged(ResourceAccount account, Supplier<T> work) {
-        return ImportResources.charged(account, work);
     }
 
     private static Proposal mapped(

@@ -1,5 +1,8 @@
 package dev.hedgerow.schema;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** One step of a schema migration. It prints as a line of the plan. */
 public sealed interface SchemaStep {
     /** The kind of a step, for lists. */
@@ -39,8 +42,10 @@ public sealed interface SchemaStep {
                     "Searches by these values read more rows.";
             case DropConstraint _ -> "Commits no longer check it.";
             case RelaxConstraint _, RelaxCardinality _ -> "All existing rows obey it.";
-            case ChangeNotes _, ReorderProperties _ ->
-                    "Existing rows and queries stay as they are.";
+            case ChangeInterfaces _ ->
+                    "Queries and checks with the names of these interfaces find other nodes.";
+            case ChangeNotes _ -> "Existing rows stay as they are.";
+            case ReorderProperties _ -> "Existing rows and queries stay as they are.";
             case AddRule _ -> "Commits check it. No existing row has a value for it.";
         };
     }
@@ -193,11 +198,45 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Changes annotations or interfaces, which do not affect stored rows. */
-    record ChangeNotes(String of) implements SchemaStep {
+    /** Changes the interfaces that a node type implements. */
+    record ChangeInterfaces(NodeType type, List<String> before) implements SchemaStep {
+        /** The interfaces whose names no longer match the nodes. */
+        public List<String> removed() {
+            return before.stream().filter(name -> !type.interfaces().contains(name)).toList();
+        }
+
         @Override
         public String toString() {
-            return "change the annotations of " + of;
+            return "let %s implement %s, before %s"
+                    .formatted(type.name(), listed(type.interfaces()), listed(before));
+        }
+    }
+
+    private static String listed(List<?> parts) {
+        return parts.isEmpty()
+                ? "none"
+                : parts.stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Changes annotations or the declarations of interfaces, which do not affect stored rows.
+     *
+     * @param after the annotations or interfaces that are new or different
+     * @param before those that they replace, or that are removed
+     */
+    record ChangeNotes(String of, List<String> before, List<String> after) implements SchemaStep {
+        /** The step between two lists of parts, each as text. */
+        public static ChangeNotes between(String of, List<String> before, List<String> after) {
+            return new ChangeNotes(
+                    of,
+                    before.stream().filter(each -> !after.contains(each)).toList(),
+                    after.stream().filter(each -> !before.contains(each)).toList());
+        }
+
+        @Override
+        public String toString() {
+            return "change the annotations of %s to %s, before %s"
+                    .formatted(of, listed(after), listed(before));
         }
     }
 }

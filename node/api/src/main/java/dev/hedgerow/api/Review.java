@@ -59,7 +59,7 @@ public record Review(
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
-     * @param changedChecks checks that the merge adds, alters or removes
+     * @param changedChecks checks that the merge adds, alters or removes, or whose names it renames
      * @param objection why the protection of {@code into} does not let the caller merge
      * @param schema how the merge changes the schema
      * @param brokenQueries names of the graph's queries that run now, and would fail after the

@@ -196,7 +196,11 @@ public final class BranchUseCases {
         return new RowUseCases.NamedResult(
                 open.entry().name(),
                 restore.branch(),
-                open.restore(request(principal, restore), progress).orThrow());
+                serviceDependencies
+                        .charged(
+                                principal,
+                                () -> open.restore(request(principal, restore), progress))
+                        .orThrow());
     }
 
     /** Previews a restore. Writes nothing. */
@@ -206,7 +210,8 @@ public final class BranchUseCases {
         return new RowUseCases.NamedPreview(
                 open.entry().name(),
                 restore.branch(),
-                open.previewRestore(request(principal, restore)));
+                serviceDependencies.charged(
+                        principal, () -> open.previewRestore(request(principal, restore))));
     }
 
     private RestoreRequest request(Principal principal, Restore restore) {

@@ -158,7 +158,7 @@ public final class CypherUseCases {
     }
 
     /**
-     * Cancels a query; needs the right that starting it needs.
+     * Cancels a query. That of another token needs the right to administer.
      *
      * @throws dev.hedgerow.kernel.HedgerowException ENTITY_NOT_FOUND when no such query runs
      */
@@ -170,6 +170,10 @@ public final class CypherUseCases {
     }
 
     private void checkCancel(Principal principal, RunningQuery query) {
+        if (!query.owner().equals(principal.account())) {
+            authorizer.check(
+                    principal, AccessLevel.ADMINISTER, "cancel the query of another token");
+        }
         query.changes()
                 .ifPresent(branch -> {
                     String graph = query.graph().value();

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -10,14 +11,17 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.Digests;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.review.MergeRules;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,8 @@ import java.util.function.Consumer;
 public final class MergeUseCases {
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
+
+    private static final int SUFFIX_BYTES = 4;
 
     /** A condition that no branch satisfies. */
     private static final MergeRequest.Heads NEVER =
@@ -79,7 +85,8 @@ public final class MergeUseCases {
      * @param conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks the names of checks that have rows on the result, or cannot run on it
-     * @param changedChecks the names of checks that the merge adds, alters or removes
+     * @param changedChecks the names of checks that the merge adds, alters or removes, or whose
+     *     names it renames
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
      */
@@ -124,7 +131,9 @@ public final class MergeUseCases {
     public NamedPreview preview(Principal principal, String graph, Preview requested) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a merge", graph);
         var request = MergeRequest.of(requested.from(), requested.into(), principal.actor());
-        MergePreview preview = open.previewMerge(request, requested.listing());
+        MergePreview preview =
+                serviceDependencies.charged(
+                        principal, () -> open.previewMerge(request, requested.listing()));
         checkHead(requested.into(), preview.into(), requested.ifHeads().into());
         checkHead(requested.from(), preview.from(), requested.ifHeads().from());
         return new NamedPreview(
@@ -168,7 +177,7 @@ public final class MergeUseCases {
                         idempotency(principal, merge.key()));
         Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
-            return new Merged(open.entry().name(), merge(open, request, progress));
+            return new Merged(open.entry().name(), merge(principal, open, request, progress));
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
         var gate = new Gate(review.get(), "", remedy, _ -> {});
@@ -187,10 +196,14 @@ public final class MergeUseCases {
     }
 
     /** Merges, and fills new indexes. */
-    private static MergeOutcome merge(
-            Graph graph, MergeRequest request, MergeRequest.Progress progress) {
+    private MergeOutcome merge(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            MergeRequest.Progress progress) {
         int before = graph.schema(request.into()).version();
-        MergeOutcome outcome = graph.merge(request, progress);
+        MergeOutcome outcome =
+                serviceDependencies.charged(principal, () -> graph.merge(request, progress));
         if (outcome instanceof MergeOutcome.Merged
                 && graph.schema(request.into()).version() != before) {
             graph.fillIndexes(request.into(), _ -> {});
@@ -301,7 +314,7 @@ public final class MergeUseCases {
         Review review = gate.review();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Effect effect =
-                    reviews.effect(principal, graph, review, request)
+                    reviews.freshEffect(principal, graph, review, request)
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.BRANCH_NOT_FOUND,
@@ -312,7 +325,10 @@ public final class MergeUseCases {
             gate.rules().accept(effect);
             if (effect.conflicts() > 0) {
                 // this result is not the final one, so its checks prove nothing
-                MergePreview preview = graph.previewMerge(request, MergePreview.Page.FIRST);
+                MergePreview preview =
+                        serviceDependencies.charged(
+                                principal,
+                                () -> graph.previewMerge(request, MergePreview.Page.FIRST));
                 if (preview.inConflict() > 0) {
                     return new MergeOutcome.Conflicts(preview.conflicts(), preview.inConflict());
                 }
@@ -326,7 +342,7 @@ public final class MergeUseCases {
                     gate.remedy());
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeOutcome outcome = merge(graph, request.ifHeads(heads), progress);
+            MergeOutcome outcome = merge(principal, graph, request.ifHeads(heads), progress);
             switch (outcome) {
                 case MergeOutcome.Merged merged ->
                         reviews.merged(
@@ -380,7 +396,21 @@ public final class MergeUseCases {
                                         Failure.WRONG_STATE,
                                         "The review %s has no merge that could be undone"
                                                 .formatted(id)));
-        String branch = "undo/" + id;
+        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
+        if (merged.counts().total() == 0) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
+                            .formatted(id));
+        }
+        // nobody can have prepared a branch of this name, and a repeated request finds its own
+        String secret =
+                principal.own(key).orElseGet(new Ids(serviceDependencies.environment())::body);
+        String branch =
+                "undo/%s-%s"
+                        .formatted(
+                                id,
+                                HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES));
         createBranch(principal, graph, branch, merge);
         CommitTimestamp before = open.log(branch, Optional.of(merge), 1).getFirst().id();
         String title = Review.title("Undo: " + review.title(), branch);
@@ -389,7 +419,8 @@ public final class MergeUseCases {
                         branch, before.toString(), Optional.empty(), title, Optional.empty());
         var _ = branches.restore(principal, graph, restore, _ -> {});
         String message =
-                "Restores what the merge %s of %s changed.".formatted(merge, review.from());
+                "Restores the rows that the merge %s of %s changed. The schema stays."
+                        .formatted(merge, review.from());
         var request =
                 new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
         return reviews.open(principal, graph, request, key);

@@ -257,7 +257,7 @@ public final class ReviewUseCases {
         }
         Map<String, Decision> decisions = decisions(graph, review);
         return ReviewEffects.available(
-                        () -> effect(principal, graph, review, merge(review, decisions)))
+                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)))
                 .map(effect ->
                         new ReviewDetails(
                                 graph.entry().name(),
@@ -284,9 +284,10 @@ public final class ReviewUseCases {
         }
     }
 
-    /** What a merge of the review's branches would do now; empty if one of them was deleted. */
-    Optional<MergeUseCases.Effect> effect(
+    /** Runs the checks again, since they can depend on the time. Empty if a branch was deleted. */
+    Optional<MergeUseCases.Effect> freshEffect(
             Principal principal, Graph graph, Review review, MergeRequest merge) {
+        effects.forget(graph, review.id());
         return effects.of(principal, graph, review.id(), merge);
     }
 
@@ -310,7 +311,9 @@ public final class ReviewUseCases {
         var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
         var request = MergeRequest.of(review.from(), review.into(), principal.actor());
         return new PreviewPage(
-                open.entry().name(), open.previewMerge(request, listing), decisions(open, review));
+                open.entry().name(),
+                serviceDependencies.charged(principal, () -> open.previewMerge(request, listing)),
+                decisions(open, review));
     }
 
     /** A page of the changes that the merge would make, with the decisions of the review. */
@@ -319,10 +322,10 @@ public final class ReviewUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
         Review review = requireOpen(find(open, id));
         var listing = new MergePreview.Page(selection, 0, Optional.empty());
-        return new PreviewPage(
-                open.entry().name(),
-                open.previewMerge(merge(review, decisions(open, review)), listing),
-                Map.of());
+        MergeRequest request = merge(review, decisions(open, review));
+        var preview =
+                serviceDependencies.charged(principal, () -> open.previewMerge(request, listing));
+        return new PreviewPage(open.entry().name(), preview, Map.of());
     }
 
     /**

@@ -118,7 +118,9 @@ public final class RowUseCases {
         WriteOutcome outcome = null;
         for (int attempt = 0; earlier.isEmpty() && attempt < ATTEMPTS; attempt++) {
             try (GraphView view = graph.view(new ViewAddress.Head(mutation.branch()))) {
-                var found = MatchingRowSearch.find(view, mutation.changes());
+                var found =
+                        serviceDependencies.charged(
+                                principal, () -> MatchingRowSearch.find(view, mutation.changes()));
                 outcome =
                         graph.write(
                                 request(principal, mutation, found.rows(), key)
@@ -235,7 +237,9 @@ public final class RowUseCases {
             Optional<CommitTimestamp> before,
             int limit) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
-        List<Commit.NodeChange> changes = open.history(branch, node, before, limit);
+        List<Commit.NodeChange> changes =
+                serviceDependencies.charged(
+                        principal, () -> open.history(branch, node, before, limit));
         if (changes.isEmpty() && before.isEmpty()) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
@@ -250,7 +254,8 @@ public final class RowUseCases {
             Principal principal, String graph, RowSearch.FindRequest requested) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
         try (GraphView view = released(open, requested.at())) {
-            return RowSearch.search(view, open.entry().name(), requested);
+            return serviceDependencies.charged(
+                    principal, () -> RowSearch.search(view, open.entry().name(), requested));
         }
     }
 
@@ -305,9 +310,10 @@ public final class RowUseCases {
             }
         }
         try (Store.Watch watch = open.watch(branch)) {
-            List<Commit.Changes> commits = open.feed(branch, after, limit);
+            List<Commit.Changes> commits =
+                    serviceDependencies.charged(principal, () -> open.feed(branch, after, limit));
             return commits.isEmpty() && patience.isPositive() && watch.await(patience)
-                    ? open.feed(branch, after, limit)
+                    ? serviceDependencies.charged(principal, () -> open.feed(branch, after, limit))
                     : commits;
         }
     }
@@ -323,7 +329,9 @@ public final class RowUseCases {
             ViewAddress to,
             Difference.Selection selection) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "compare", graph);
-        return new DiffResult(open.entry().name(), open.diff(from, to, selection));
+        return new DiffResult(
+                open.entry().name(),
+                serviceDependencies.charged(principal, () -> open.diff(from, to, selection)));
     }
 
     /** The changes of one commit; empty if the branch does not have the commit. */
@@ -337,7 +345,11 @@ public final class RowUseCases {
         }
         var before = new ViewAddress.AtCommit(commits.getLast().id());
         var selection = Difference.Selection.first(Commit.Changes.LISTED_MAX);
-        return open.diff(before, new ViewAddress.AtCommit(commit), selection).changes();
+        return serviceDependencies
+                .charged(
+                        principal,
+                        () -> open.diff(before, new ViewAddress.AtCommit(commit), selection))
+                .changes();
     }
 
     private Optional<IdempotencyKey> idempotency(Principal principal, Optional<String> key) {

@@ -20,6 +20,7 @@ import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Creates and holds all use cases of a node. */
 public final class UseCases {
@@ -214,6 +215,11 @@ public final class UseCases {
         /** Creates the dependencies. The use cases take the time from the store. */
         public ServiceDependencies {
             environment = environment.withTime(store::time);
+        }
+
+        /** Runs work whose rows count against the working memory of the caller's token. */
+        <T> T charged(Principal principal, Supplier<T> work) {
+            return queries.withMemory(principal.account(), account -> account.bind(work));
         }
     }
 }

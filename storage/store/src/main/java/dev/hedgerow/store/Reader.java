@@ -23,6 +23,19 @@ public interface Reader {
     /** At most {@code limit} entries of the range, in this direction. */
     List<Entry> scan(KeyRange range, int limit, Direction direction);
 
+    /**
+     * The first entries of a range in ascending order.
+     *
+     * @param isLast whether the range has no further ones
+     */
+    record Slice(List<Entry> entries, boolean isLast) {}
+
+    /** Like an ascending {@link #scan}, but it can end early, after about a MiB of values. */
+    default Slice slice(KeyRange range, int limit) {
+        List<Entry> entries = scan(range, limit, Direction.ASCENDING);
+        return new Slice(entries, entries.size() < limit);
+    }
+
     /** The range in ascending order, in batches of about this size and at least one entry. */
     default EntryBatches blocks(KeyRange range, int bytes) {
         return EntryBatches.of(this, range);
@@ -106,8 +119,9 @@ public interface Reader {
         @Override
         public boolean hasNext() {
             if (!page.hasNext() && !last) {
-                List<Entry> next = reader.scan(rest, PAGE, Direction.ASCENDING);
-                last = next.size() < PAGE;
+                Slice slice = reader.slice(rest, PAGE);
+                List<Entry> next = slice.entries();
+                last = slice.isLast();
                 if (!last) {
                     yieldBetweenPages();
                 }

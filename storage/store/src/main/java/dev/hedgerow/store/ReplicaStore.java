@@ -375,6 +375,11 @@ final class ReplicaStore implements Store {
         }
 
         @Override
+        public Slice slice(KeyRange range, int limit) {
+            return reader.slice(range, limit);
+        }
+
+        @Override
         public List<KeyRange> split(KeyRange range, long bytesMin) {
             return reader.split(range, bytesMin);
         }

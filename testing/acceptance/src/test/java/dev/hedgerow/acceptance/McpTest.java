@@ -144,7 +144,11 @@ class McpTest {
         assertThat(reviews.path("next_step").asString()).contains("call merge again");
         var merging =
                 new Review.MergeReview(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
         graph.mergeReview(review.id(), merging, _ -> {});
         assertThat(graph.review(review.id()).state()).isEqualTo("merged");
         JsonNode history = content(call(agent, "history", "type", "Person", "key", "ann"));

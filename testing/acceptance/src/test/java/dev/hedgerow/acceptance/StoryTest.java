@@ -197,13 +197,16 @@ class StoryTest {
             readers.add(AcceptanceFixture.ENVIRONMENT.threads().start("reader-" + i, reader));
         }
         try {
-            Release first = graph.promote("main", Optional.empty());
+            Release first = graph.promote("main", Optional.empty(), Optional.empty());
             var row = Row.upsertEdge("Route", "ABE", "SFO", Map.of("flights", 730));
             WriteResult written = graph.mutate("main", List.of(row), Optional.of("fly more"));
             assertThat(graph.query(Query.of(TOTALS)).commit())
                     .isEqualTo(first.freshness().visible());
             assertThat(graph.release("main").freshness().state()).isEqualTo("behind");
-            assertThat(graph.promote("main", Optional.empty()).freshness().visible())
+            assertThat(
+                            graph.promote("main", Optional.empty(), Optional.empty())
+                                    .freshness()
+                                    .visible())
                     .isEqualTo(written.commit());
             assertThat(graph.query(Query.of(TOTALS)).commit()).isEqualTo(written.commit());
             assertThat(graph.rollback("main").freshness().visible())

@@ -255,6 +255,10 @@ public final class BranchCommands {
         }
         if (!preview.conflicts().isEmpty()) {
             conflicts(preview.conflicts()).print(session.terminal(), "  ");
+            preview.conflicts().stream()
+                    .filter(each -> each.property().isEmpty())
+                    .limit(SHOWN_CHANGES)
+                    .forEach(each -> session.print("  " + each.problem()));
         }
         if (!preview.violations().isEmpty()) {
             session.print("The merge would be rejected:");

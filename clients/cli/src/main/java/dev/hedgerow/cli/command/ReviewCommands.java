@@ -141,7 +141,7 @@ public final class ReviewCommands {
                 changes.changes(),
                 effect.schema().stream().map(Review.SchemaChange::change).toList(),
                 conflicts.conflicts().stream()
-                        .filter(each -> each.decision().isEmpty())
+                        .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
                         .map(Review.ReviewConflict::conflict)
                         .toList(),
                 effect.openConflicts(),
@@ -180,7 +180,7 @@ public final class ReviewCommands {
                 .orElse(
                         effect.failedChecks().isEmpty()
                                 ? "Merge it with: " + merge
-                                : "See the rows with 'hedgerow check run %s@%s', or merge anyway: %s --reason TEXT"
+                                : "See the rows with 'hedgerow check run %s@%s'. An administrator can merge anyway: %s --reason TEXT"
                                         .formatted(review.graph(), review.from(), merge));
     }
 

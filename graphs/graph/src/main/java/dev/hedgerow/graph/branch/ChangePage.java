@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Difference.Selection;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
@@ -13,15 +14,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects a page of changes. The changes can come in any order, each once. It keeps those of the
  * page and the one after it.
  */
 public final class ChangePage {
+    /** A page with a limit ends early, after about this many bytes of values. */
+    private static final long BYTES_MAX = 8 << 20;
+
     private final Selection selection;
     private final Optional<Key> after;
     private final TreeMap<Key, Change> kept = new TreeMap<>();
+    private long bytes;
+
+    /** The first position that did not fit. */
+    private @Nullable Key end;
 
     /**
      * @throws HedgerowException INVALID_REQUEST for a position that no page has returned
@@ -54,12 +63,22 @@ public final class ChangePage {
         }
         Key position = position(ref);
         if (after.filter(last -> position.compareTo(last) <= 0).isPresent()
-                || (hasMore() && position.compareTo(kept.lastKey()) > 0)) {
+                || (end != null && position.compareTo(end) >= 0)) {
             return;
         }
-        kept.put(position, change.get());
-        if (kept.size() > selection.limit() + 1L) {
-            kept.pollLastEntry();
+        Change added = change.get();
+        long size = Sizes.of(added);
+        Sizes.charge(size);
+        bytes += size;
+        kept.put(position, added);
+        boolean hasLimit = selection.limit() < Selection.ALL.limit();
+        while (kept.size() > selection.limit()
+                || (hasLimit && bytes > BYTES_MAX && kept.size() > 1)) {
+            var last = kept.pollLastEntry();
+            long freed = Sizes.of(last.getValue());
+            Sizes.refund(freed);
+            bytes -= freed;
+            end = last.getKey();
         }
     }
 
@@ -69,11 +88,11 @@ public final class ChangePage {
 
     /** Whether there are changes after the page. */
     public boolean hasMore() {
-        return kept.size() > selection.limit();
+        return end != null;
     }
 
     public List<Change> changes() {
-        return kept.values().stream().limit(selection.limit()).toList();
+        return List.copyOf(kept.values());
     }
 
     /** The position of the next page; empty on the last one, and for a page without changes. */
@@ -82,7 +101,7 @@ public final class ChangePage {
                 ? Optional.of(
                         Base64.getUrlEncoder()
                                 .withoutPadding()
-                                .encodeToString(kept.lowerKey(kept.lastKey()).bytes()))
+                                .encodeToString(kept.lastKey().bytes()))
                 : Optional.empty();
     }
 }

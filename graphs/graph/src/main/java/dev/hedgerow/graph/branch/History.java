@@ -13,6 +13,7 @@ import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -82,7 +83,13 @@ public final class History {
             int changes = 0;
             var bytes = new long[1];
             for (Found found : since(open, after, limit)) {
-                Commit.Changes commit = changes(found, entry -> bytes[0] += entry.value().length);
+                Commit.Changes commit =
+                        changes(
+                                found,
+                                entry -> {
+                                    Sizes.charge(entry.value().length);
+                                    bytes[0] += entry.value().length;
+                                });
                 page.add(commit);
                 changes += commit.changes().size();
                 if (changes >= FEED_CHANGES || bytes[0] >= FEED_BYTES) {

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -66,6 +67,7 @@ public final class Finder {
                             .allMatch(value ->
                                     Objects.equals(row.get(value.getKey()), value.getValue()));
             if (matches) {
+                Sizes.charge(entry.value().length);
                 found.add(new Found(ref, entry));
             }
         }

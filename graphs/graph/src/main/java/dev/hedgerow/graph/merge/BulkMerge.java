@@ -17,6 +17,7 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
@@ -36,6 +37,8 @@ import java.util.function.Supplier;
 final class BulkMerge {
     /** The maximum number of attempts. A merge starts again if its branches change. */
     private static final int ATTEMPTS = 3;
+
+    private static final int BUFFER_SHARE = 32;
 
     private final GraphContext graphContext;
 
@@ -147,6 +150,21 @@ final class BulkMerge {
     }
 
     private Result run(
+            MergeInputs sides, Wanted wanted, BulkLoadSink target, MergeRequest.Progress progress) {
+        // the sorters spill, so this limits the number of a token's large merges
+        long buffers =
+                Math.min(
+                        graphContext.loads().partBytes(),
+                        Runtime.getRuntime().maxMemory() / BUFFER_SHARE);
+        ResourceAccount.current().reserve(buffers);
+        try {
+            return decide(sides, wanted, target, progress);
+        } finally {
+            ResourceAccount.current().release(buffers);
+        }
+    }
+
+    private Result decide(
             MergeInputs sides, Wanted wanted, BulkLoadSink target, MergeRequest.Progress progress) {
         var limits = graphContext.loads();
         var settled = new Violations(WriteOutcome.VIOLATIONS_MAX);

@@ -37,10 +37,10 @@ final class KeptEdges {
         this.threeWayMerge = threeWayMerge;
     }
 
-    /** Whether the row is a node that exactly one side has deleted. */
-    static boolean isDeletedOnOneSide(RowVersions row) {
+    /** Whether the row is a node that exactly one side has deleted, or can have deleted. */
+    static boolean isDeletedOnOneSide(MergeBase.State base, RowVersions row) {
         return row.ref() instanceof NodeRef
-                && row.base() != null
+                && (row.base() != null || base.isVirtual())
                 && (row.ours() == null) != (row.theirs() == null);
     }
 
@@ -108,7 +108,7 @@ final class KeptEdges {
     /** The conflicts; those of deleted nodes also say how many edges depend on the choice. */
     List<ConflictRow> explained(List<ConflictRow> conflicts) {
         return conflicts.stream()
-                .map(each -> isDeletedOnOneSide(each.row()) ? explained(each) : each)
+                .map(each -> isDeletedOnOneSide(sides.base(), each.row()) ? explained(each) : each)
                 .toList();
     }
 

@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class MergeBase {
     /** The maximum recursion depth for merging several bases. */
     private static final int DEPTH_MAX = 16;
+
+    private static final int AUTHORS_MAX = 1_000;
 
     private final Reader now;
     private final GraphId graph;
@@ -98,6 +102,11 @@ public final class MergeBase {
         /** The values of a row in this state. */
         @Nullable Map<Integer, Object> read(
                 Function<BranchOverlay, @Nullable Map<Integer, Object>> rows);
+
+        /** Whether it is merged from several states. It can then have an edge without its end. */
+        default boolean isVirtual() {
+            return !(this instanceof Single);
+        }
 
         /** The state of one branch. */
         static State of(BranchOverlay layers) {
@@ -163,19 +172,31 @@ public final class MergeBase {
 
     /** Whether a merge of the merged branch can have left a row that differs from a base. */
     private boolean hasSettled(VersionVector since) {
-        for (var branch : theirs.upTo().entrySet()) {
-            var space = new BranchKeys(graph, branch.getKey());
-            KeyRange log =
-                    space.log()
-                            .after(space.commit(since.of(branch.getKey())))
-                            .before(space.commit(branch.getValue().next()));
-            for (Entry entry : now.stream(log)) {
-                if (CommitCodec.isSettled(entry)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return commits(since).anyMatch(CommitCodec::isSettled);
+    }
+
+    /** The log entries that the merged branch contains, and the other state does not. */
+    private Stream<Entry> commits(VersionVector since) {
+        return theirs.upTo().entrySet().stream()
+                .flatMap(branch -> {
+                    var space = new BranchKeys(graph, branch.getKey());
+                    KeyRange log =
+                            space.log()
+                                    .after(space.commit(since.of(branch.getKey())))
+                                    .before(space.commit(branch.getValue().next()));
+                    return StreamSupport.stream(now.stream(log).spliterator(), false);
+                });
+    }
+
+    /** Who made the commits that the merge brings. Empty for main, whose log stays. */
+    List<String> authors() {
+        return merged.space().branch() == BranchRecord.MAIN
+                ? List.of()
+                : commits(ours)
+                        .flatMap(entry -> CommitCodec.authors(entry).stream())
+                        .distinct()
+                        .limit(AUTHORS_MAX)
+                        .toList();
     }
 
     /** The rows that the merged branch and a base store with different values. */

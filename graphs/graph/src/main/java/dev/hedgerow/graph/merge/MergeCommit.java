@@ -103,7 +103,8 @@ final class MergeCommit {
                 request.message().isEmpty() ? "merge " + request.from() : request.message(),
                 Optional.of(merged),
                 schema.version(),
-                base.bringsThirdBranches() || canKeepRows(request, schema.before()));
+                base.bringsThirdBranches() || canKeepRows(request, schema.before()),
+                base.authors());
     }
 
     /** Whether resolutions or the schema can settle a conflict in favour of the branch. */

@@ -164,7 +164,7 @@ final class MergeDecisions implements AutoCloseable {
                             values(ours, row),
                             values(theirs, row));
             Map<Integer, Object> after = threeWayMerge.merge(versions);
-            if (after != null && KeptEdges.isDeletedOnOneSide(versions)) {
+            if (after != null && KeptEdges.isDeletedOnOneSide(sides.base(), versions)) {
                 keptNodes.add(type.type(), row.key(), BranchOverlay.TOMBSTONE);
             }
             if (!Objects.equals(versions.ours(), after)) {

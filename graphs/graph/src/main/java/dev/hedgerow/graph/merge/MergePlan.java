@@ -68,6 +68,7 @@ public final class MergePlan {
         for (Ref ref : changed) {
             take(Sizes.of(ref.tuple()));
             StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
+            take(Sizes.of(entry.before()));
             var row =
                     new RowVersions(
                             ref,
@@ -88,7 +89,7 @@ public final class MergePlan {
             if (row.ref() instanceof EdgeRef edge) {
                 addition(row, edge);
             } else if (row.ref() instanceof NodeRef node
-                    && KeptEdges.isDeletedOnOneSide(row)
+                    && KeptEdges.isDeletedOnOneSide(base, row)
                     && ours.exists(node)) {
                 keptEdges.of(node, this::keep);
             }

@@ -27,12 +27,7 @@ public final class MissingCommits {
 
     /** Whether the actor has made one of the commits. */
     public static boolean anyBy(GraphContext graphContext, String in, String of, String actor) {
-        return count(
-                        graphContext,
-                        in,
-                        of,
-                        entry -> CommitCodec.decode(of, entry).actor().equals(actor),
-                        1)
+        return count(graphContext, in, of, entry -> CommitCodec.authors(entry).contains(actor), 1)
                 > 0;
     }
 

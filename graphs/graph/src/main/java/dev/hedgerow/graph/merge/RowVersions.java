@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Sizes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,4 +13,8 @@ record RowVersions(
         @Nullable Map<Integer, Object> theirs) {
     /** Stands for all properties of a row; no property has this number. */
     static final int WHOLE_ROW = 0;
+
+    long bytes() {
+        return Sizes.of(base) + Sizes.of(ours) + Sizes.of(theirs);
+    }
 }

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.schema.MergePolicy;
 import dev.hedgerow.schema.Property;
@@ -104,9 +105,11 @@ final class ThreeWayMerge {
                         && (conflicts.size() < listing.conflicts()
                                 || id.compareTo(conflicts.lastKey()) < 0);
         if (isListed) {
-            conflicts.put(id, conflict.get());
+            ConflictRow listed = conflict.get();
+            Sizes.charge(listed.row().bytes());
+            conflicts.put(id, listed);
             if (conflicts.size() > listing.conflicts()) {
-                conflicts.pollLastEntry();
+                Sizes.refund(conflicts.pollLastEntry().getValue().row().bytes());
             }
         }
     }

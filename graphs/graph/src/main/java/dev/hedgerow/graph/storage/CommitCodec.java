@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
- * schema version, counts, changes, settled)}. The changes are bytes, which need not be decoded to
- * list commits; or null, if they are in separate chunks; or the timestamp at which the bulk load
- * began that contains them. All forms are {@code (node or edge, kind, type, key, key, …)…}.
+ * schema version, counts, changes, settled, authors)}. The changes are bytes, which need not be
+ * decoded to list commits; or null, if they are in separate chunks; or the timestamp at which the
+ * bulk load began that contains them. All forms are {@code (node or edge, kind, type, key, key,
+ * …)…}.
  */
 public final class CommitCodec {
     /**
@@ -48,20 +49,22 @@ public final class CommitCodec {
      *
      * @param settled whether it is a merge that can have kept a row against a commit that it
      *     brings. No retained log need have such a row among the changes.
+     * @param authors of the commits that a merge brings, whose branch can be dropped later
      */
     public record Head(
             String actor,
             String message,
             Optional<CommitTimestamp> mergeParent,
             int schemaVersion,
-            boolean settled) {
+            boolean settled,
+            List<String> authors) {
         /** A commit that is no merge. */
         public Head(
                 String actor,
                 String message,
                 Optional<CommitTimestamp> mergeParent,
                 int schemaVersion) {
-            this(actor, message, mergeParent, schemaVersion, false);
+            this(actor, message, mergeParent, schemaVersion, false, List.of());
         }
     }
 
@@ -98,7 +101,8 @@ public final class CommitCodec {
                         head.schemaVersion(),
                         encode(counts),
                         changes,
-                        head.settled()));
+                        head.settled(),
+                        Tuple.ofAll(head.authors())));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));
     }
 
@@ -112,6 +116,14 @@ public final class CommitCodec {
                 value.string(1),
                 decodeCounts(value.tuple(4)),
                 Math.toIntExact(value.number(3)));
+    }
+
+    /** The actor of a commit, and those of the commits that it merges. */
+    public static List<String> authors(Entry entry) {
+        Tuple value = entry.tuple();
+        var authors = new ArrayList<>(List.of(value.string(0)));
+        value.tuple(7).elements().forEach(each -> authors.add(String.valueOf(each)));
+        return authors;
     }
 
     /** Whether the commit is a merge that can have kept a row. */

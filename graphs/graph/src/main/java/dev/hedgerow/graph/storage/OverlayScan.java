@@ -3,7 +3,6 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -94,9 +93,10 @@ final class OverlayScan implements Iterator<Entry> {
 
         void advance() {
             if (!page.hasNext() && !last) {
-                List<Entry> read = reader.scan(rest, pageSize, Direction.ASCENDING);
-                last = read.size() < pageSize;
-                if (read.size() == Reader.PAGE) {
+                Reader.Slice slice = reader.slice(rest, pageSize);
+                List<Entry> read = slice.entries();
+                last = slice.isLast();
+                if (!last && pageSize == Reader.PAGE) {
                     Reader.yieldBetweenPages();
                 }
                 if (!read.isEmpty()) {

@@ -1,17 +1,52 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Tuple;
 import java.util.Collection;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates the stored size of values. */
 public final class Sizes {
     private static final int SMALL = 10;
+    private static final int COPIES = 2;
 
     private Sizes() {}
+
+    /** The bytes of a row's values; 0 for a missing row. */
+    public static long of(@Nullable Map<Integer, Object> row) {
+        return row == null ? 0 : of(row.values());
+    }
+
+    /** The bytes of both versions of a changed row. */
+    public static long of(Change change) {
+        return switch (change) {
+            case Change.OfNode node ->
+                    of(node.before().map(Node::values).orElse(null))
+                            + of(node.after().map(Node::values).orElse(null));
+            case Change.OfEdge edge ->
+                    of(edge.before().map(Edge::values).orElse(null))
+                            + of(edge.after().map(Edge::values).orElse(null));
+        };
+    }
+
+    /**
+     * Charges rows that a response will list to the request: the values, and their copy as text.
+     */
+    public static void charge(long bytes) {
+        ResourceAccount.current().reserve(COPIES * bytes);
+    }
+
+    /** The inverse of {@link #charge}. */
+    public static void refund(long bytes) {
+        ResourceAccount.current().release(COPIES * bytes);
+    }
 
     public static long of(Tuple tuple) {
         return of(tuple.elements());

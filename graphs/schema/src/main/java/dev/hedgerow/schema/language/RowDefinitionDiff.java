@@ -193,7 +193,7 @@ final class RowDefinitionDiff {
             schemaDiffResult.step(new SchemaStep.ChangeDefault(after, now));
         }
         if (!old.annotations().equals(now.annotations())) {
-            schemaDiffResult.step(new SchemaStep.ChangeNotes(place));
+            schemaDiffResult.step(SchemaDiff.notes(place, old.annotations(), now.annotations()));
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
@@ -101,7 +103,7 @@ public final class SchemaDiff {
         }
         RowDefinition shape = common(before.get(), type);
         if (!before.get().interfaces().equals(type.interfaces())) {
-            schemaDiffResult.step(new SchemaStep.ChangeNotes(type.name()));
+            schemaDiffResult.step(new SchemaStep.ChangeInterfaces(type, before.get().interfaces()));
         }
         nodes.put(type.name(), PartNumbers.with(type, before.get().number(), shape));
     }
@@ -209,7 +211,7 @@ public final class SchemaDiff {
             schemaDiffResult.step(new SchemaStep.RenameType(before, after.name()));
         }
         if (!before.annotations().equals(after.annotations())) {
-            schemaDiffResult.step(new SchemaStep.ChangeNotes(after.name()));
+            schemaDiffResult.step(notes(after.name(), before.annotations(), after.annotations()));
         }
         List<EntityType> others =
                 versions.stream()
@@ -244,7 +246,27 @@ public final class SchemaDiff {
 
     private void interfaces() {
         if (!current.interfaces().equals(wanted.interfaces())) {
-            schemaDiffResult.step(new SchemaStep.ChangeNotes("interfaces"));
+            schemaDiffResult.step(
+                    SchemaStep.ChangeNotes.between(
+                            "interfaces",
+                            current.interfaces().stream().map(SchemaDiff::text).toList(),
+                            wanted.interfaces().stream().map(SchemaDiff::text).toList()));
         }
+    }
+
+    private static String text(InterfaceType type) {
+        return type.name() + type.properties();
+    }
+
+    static SchemaStep notes(String of, List<Annotation> before, List<Annotation> after) {
+        return SchemaStep.ChangeNotes.between(
+                of,
+                before.stream().map(SchemaDiff::text).toList(),
+                after.stream().map(SchemaDiff::text).toList());
+    }
+
+    private static String text(Annotation annotation) {
+        String options = annotation.options().isEmpty() ? "" : " " + annotation.options();
+        return "@%s(%s%s)".formatted(annotation.name(), annotation.argument().orElse(""), options);
     }
 }

@@ -119,13 +119,10 @@ final class ImportRoutes {
                                         .analyze(
                                                 principal,
                                                 account ->
-                                                        Proposal.charged(
-                                                                account,
-                                                                () ->
-                                                                        proposed(
-                                                                                principal, body,
-                                                                                folder, account,
-                                                                                progress)))));
+                                                        account.bind(() ->
+                                                                proposed(
+                                                                        principal, body, folder,
+                                                                        account, progress)))));
     }
 
     private ImportProposal proposed(

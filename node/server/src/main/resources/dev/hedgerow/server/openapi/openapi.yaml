@@ -584,7 +584,7 @@ paths:
       tags: [graphs]
       operationId: undoReview
       description: |
-        Opens a review that undoes a merge. Its branch `undo/REVIEW` starts at the merge and has the rows before it.
+        Opens a review that undoes a merge. Its branch `undo/REVIEW-SUFFIX` starts at the merge and has the rows before it.
         Later commits stay; where they changed the same values, the new review has conflicts.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
@@ -2388,7 +2388,7 @@ components:
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}
-        changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes"}
+        changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names it renames"}
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}

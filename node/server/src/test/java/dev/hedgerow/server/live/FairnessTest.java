@@ -63,8 +63,20 @@ class FairnessTest {
 
             Answer answer = server.post(QUERY, Map.of("cypher", "RETURN 1", "timeoutMs", 20_000));
 
+            String other =
+                    server.post("/v1/tokens", Map.of("name", "other", "right", "read"))
+                            .text("token");
+            Answer foreign =
+                    server.ask(
+                            other,
+                            "DELETE",
+                            "/v1/queries/" + running().get(0).get("id").asString(),
+                            null);
             running().forEach(query -> server.delete("/v1/queries/" + query.get("id").asString()));
             assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+            assertThat(foreign.code())
+                    .as("only its owner or an administrator cancels a query")
+                    .isEqualTo("forbidden");
         }
     }
 
@@ -85,12 +97,10 @@ class FairnessTest {
                 var socket = new Socket("localhost", server.port());
                 unread.add(socket);
                 String request =
-                        "POST %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nAccept: application/x-ndjson\r\n"
-                                + "Connection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
-                socket.getOutputStream()
-                        .write(
-                                request.formatted(QUERY, greedy, body.length(), body)
-                                        .getBytes(StandardCharsets.UTF_8));
+                        ("POST %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nAccept: application/x-ndjson\r\n"
+                                        + "Connection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s")
+                                .formatted(QUERY, greedy, body.length(), body);
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
                 beginning =
                         new String(
                                 socket.getInputStream().readNBytes(2_000), StandardCharsets.UTF_8);

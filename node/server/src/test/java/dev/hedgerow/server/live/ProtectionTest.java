@@ -84,7 +84,11 @@ class ProtectionTest {
     }
 
     private void apply(String token, String branch, String properties) {
-        var body = Map.of("schema", SCHEMA.formatted(properties), "on", branch);
+        applyText(token, branch, SCHEMA.formatted(properties));
+    }
+
+    private void applyText(String token, String branch, String schema) {
+        var body = Map.of("schema", schema, "on", branch);
         String id =
                 ok(ask(token, "POST", "/schema/apply", body)).json().at("/operation/id").asString();
         assertThat(server.ended(id).get("state").asString()).isEqualTo("succeeded");
@@ -344,5 +348,44 @@ class ProtectionTest {
         assertThat(ask(admin, "DELETE", "/queries/no-free", body).code())
                 .isEqualTo("invalid_request");
         ok(ask(admin, "POST", "/warm", Map.of()));
+    }
+
+    @Test
+    void undoIgnoresABranchThatSomeoneHasPrepared() {
+        price(author, BRANCH, 5);
+        String review = open(author, BRANCH);
+        String prepared = "undo/" + review.substring("/reviews/".length());
+        ok(ask(reviewer, "POST", "/branches", Map.of("name", prepared)));
+        ok(merge(admin, review, Map.of()));
+
+        String undo = ok(ask(admin, "POST", review + "/undo", Map.of())).text("id");
+        ok(merge(admin, "/reviews/" + undo, Map.of()));
+
+        assertThat(price()).isEqualTo(10);
+    }
+
+    @Test
+    void interfaceThatIsRemovedChangesTheChecksThatNameIt() {
+        String type =
+                "interface Priced { price: I64? }  node P %s { k: String @key  price: I64?  cost: I64? }";
+        applyText(admin, "main", type.formatted("implements Priced"));
+        save(admin, "main", "priced", "check", "MATCH (p:Priced) WHERE p.price > 99 RETURN p");
+        ok(ask(author, "POST", "/branches", Map.of("name", "agent/b")));
+        applyText(author, "agent/b", type.formatted(""));
+        String review = open(author, "agent/b");
+
+        assertThat(merge(reviewer, review, Map.of()).code()).isEqualTo("forbidden");
+        assertThat(effect(review).get("schema").findValuesAsString("change"))
+                .contains("let P implement none, before Priced");
+    }
+
+    @Test
+    void authorStaysOneAfterTheirBranchIsDeleted() {
+        ok(ask(reviewer, "POST", "/branches", Map.of("name", "mine")));
+        price(reviewer, "mine", 5);
+        ok(ask(author, "POST", "/merge", Map.of("from", "mine", "into", BRANCH)));
+        ok(ask(reviewer, "DELETE", "/branches/mine", Map.of()));
+
+        assertThat(merge(reviewer, open(author, BRANCH), Map.of()).code()).isEqualTo("forbidden");
     }
 }

@@ -1,22 +1,29 @@
 package dev.hedgerow.service.review;
 
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphQueryUseCases.Kind;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.access.Authorizer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the checks of a graph on a state that is about to be merged or released. */
 public final class Checks {
     private static final int REASON_MAX = 1_000;
+    private static final Pattern WORD_BORDER = Pattern.compile("[^\\p{L}\\p{N}_]+");
 
     private final Queries queries;
     private final Authorizer authorizer;
@@ -54,6 +61,36 @@ public final class Checks {
             }
             return true;
         }
+    }
+
+    /**
+     * The names of the checks that a merge adds, alters or removes, or that mention a name to which
+     * it gives another meaning.
+     *
+     * @param all the queries of the target branch
+     */
+    static List<String> changed(MergePreview merge, List<SavedQuery> all) {
+        Set<String> names = new HashSet<>();
+        for (SchemaStep step : merge.schemaSteps()) {
+            switch (step) {
+                case SchemaStep.RenameType rename -> names.add(rename.before().name());
+                case SchemaStep.RenameProperty rename -> names.add(rename.before().name());
+                case SchemaStep.ChangeInterfaces change -> names.addAll(change.removed());
+                default -> {}
+            }
+        }
+        return Stream.concat(
+                        merge.changes().stream()
+                                .flatMap(change -> GraphQueries.changedCheck(change).stream()),
+                        all.stream()
+                                .filter(query -> query.kind() == Kind.CHECK)
+                                .filter(query ->
+                                        WORD_BORDER
+                                                .splitAsStream(query.cypher())
+                                                .anyMatch(names::contains))
+                                .map(SavedQuery::name))
+                .distinct()
+                .toList();
     }
 
     /**

@@ -82,7 +82,10 @@ public final class ReviewEffects {
             }
             Effect effect;
             try {
-                effect = compute(principal, graph, merge);
+                effect =
+                        queries.withMemory(
+                                principal.account(),
+                                account -> account.bind(() -> compute(principal, graph, merge)));
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.WRONG_STATE && e.failure() != Failure.HISTORY_GONE) {
                     throw e;
@@ -99,6 +102,11 @@ public final class ReviewEffects {
             }
             throw e;
         }
+    }
+
+    /** Makes the next {@link #of} compute the effect. */
+    public void forget(Graph graph, String review) {
+        kept.invalidate(new Key(graph.id(), review));
     }
 
     /** An effect to show; empty while the node is too busy to compute it. */
@@ -128,9 +136,7 @@ public final class ReviewEffects {
                 preview.inConflict(),
                 preview.violations(),
                 checks.failed(principal, graph, versions, queriesOfGraph),
-                preview.changes().stream()
-                        .flatMap(change -> GraphQueries.changedCheck(change).stream())
-                        .toList(),
+                Checks.changed(preview, queriesOfGraph),
                 schema,
                 versions.filter(_ -> !schema.isEmpty())
                         .map(each -> broken(principal, graph, each, queriesOfGraph))

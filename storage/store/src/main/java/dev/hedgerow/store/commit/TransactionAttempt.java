@@ -86,6 +86,11 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     }
 
     @Override
+    public Slice slice(KeyRange range, int limit) {
+        return checked.slice(range, limit);
+    }
+
+    @Override
     public Reader asOf(CommitTimestamp at) {
         if (at.isAfter(stamp())) {
             throw HedgerowException.of(
@@ -330,6 +335,24 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
                 addReadConflict(seen(range, limit, direction, found));
             }
             return found;
+        }
+
+        @Override
+        public Slice slice(KeyRange range, int limit) {
+            Slice stored = base.slice(range, limit);
+            KeyRange seen =
+                    stored.isLast()
+                            ? range
+                            : range.before(stored.entries().getLast().key().successor());
+            Key own = changes.ceilingKey(seen.from());
+            if (own != null && seen.contains(own)) {
+                // The stored entries show how many of this size fit.
+                return Reader.super.slice(range, stored.isLast() ? limit : stored.entries().size());
+            }
+            if (conflicts) {
+                addReadConflict(seen);
+            }
+            return stored;
         }
 
         /** The part of the range on which the result depends. */

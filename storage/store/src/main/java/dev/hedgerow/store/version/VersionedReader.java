@@ -29,6 +29,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
      */
     private static final int STEP = 64;
 
+    private static final int SLICE_BYTES = 1 << 20;
+
     private final Storage storage;
     private final Supplier<Storage.Cursor> cursors;
     private final RowCache recent;
@@ -201,12 +203,27 @@ public final class VersionedReader implements Reader, AutoCloseable {
             try (var tombstoneRun =
                     new TombstoneRunDetector(tombstoneRanges, direction, commitTimestamp)) {
                 switch (direction) {
-                    case ASCENDING -> ascend(range, limit, found, tombstoneRun);
+                    case ASCENDING -> {
+                        var _ = ascend(range, limit, Long.MAX_VALUE, found, tombstoneRun);
+                    }
                     case DESCENDING -> descend(range, limit, found, tombstoneRun);
                 }
             }
         }
         return found;
+    }
+
+    @Override
+    public Slice slice(KeyRange range, int limit) {
+        if (range.isEmpty()) {
+            return new Slice(List.of(), true);
+        }
+        require(barrier.await(range));
+        var found = new ArrayList<Entry>(Math.min(limit, PAGE));
+        try (var tombstoneRun =
+                new TombstoneRunDetector(tombstoneRanges, Direction.ASCENDING, commitTimestamp)) {
+            return new Slice(found, ascend(range, limit, SLICE_BYTES, found, tombstoneRun));
+        }
     }
 
     @Override
@@ -231,14 +248,23 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 .orElse(List.of(range));
     }
 
-    private void ascend(
-            KeyRange range, int limit, List<Entry> found, TombstoneRunDetector tombstoneRun) {
+    /** Returns whether the end of the range came before one of the limits. */
+    private boolean ascend(
+            KeyRange range,
+            int limit,
+            long bytes,
+            List<Entry> found,
+            TombstoneRunDetector tombstoneRun) {
+        long bytesLeft = bytes;
         Storage.Cursor at = cursor();
         at.seek(StorageFormat.beforeVersions(range.from().bytes()));
-        while (found.size() < limit && isOnEntry(at)) {
+        while (found.size() < limit && bytesLeft > 0) {
+            if (!isOnEntry(at)) {
+                return true;
+            }
             byte[] here = at.key();
             if (!StorageFormat.isData(here) || StorageFormat.compareKey(here, range.to()) >= 0) {
-                return;
+                return true;
             }
             if (StorageFormat.compareKey(here, range.from()) < 0) {
                 at.seek(StorageFormat.afterVersions(here));
@@ -247,9 +273,12 @@ public final class VersionedReader implements Reader, AutoCloseable {
                         StorageFormat.versioned(
                                 here, 1, StorageFormat.keyEnd(here), commitTimestamp));
             } else {
+                int before = found.size();
                 add(at, here, found, tombstoneRun);
+                bytesLeft -= found.size() > before ? found.getLast().value().length : 0;
             }
         }
+        return false;
     }
 
     private void add(
