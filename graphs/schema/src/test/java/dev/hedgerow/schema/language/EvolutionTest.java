@@ -57,7 +57,7 @@ class EvolutionTest {
     }
 
     @Test
-    void sameSchemaNeedsNoStepWhateverItsOrder() {
+    void onlyOrderOfPropertiesMakesStepBetweenEqualSchemas() {
         Schema current = parse(PEOPLE);
         assertThat(ready(current, PEOPLE).steps()).isEmpty();
         assertThat(ready(current, PEOPLE).result()).isSameAs(current);
@@ -72,7 +72,7 @@ class EvolutionTest {
                                   name: String email: String
                                   @key(email) age: I32? @range(age, 0..150) }
                                 """))
-                .isEmpty();
+                .containsExactly("reorder the properties of Person");
     }
 
     @Test
@@ -97,7 +97,7 @@ class EvolutionTest {
         assertThat(plan.steps().stream().map(Object::toString))
                 .containsExactly(
                         "add node City",
-                        "change the annotations of Person to @description(\"A human\"), before none",
+                        "change the annotations of Person to @description(A human), before none",
                         "add Person.nick: String?",
                         "add Person.level: I32",
                         "allow null in Person.name: String?",

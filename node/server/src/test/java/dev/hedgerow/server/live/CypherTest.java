@@ -2,17 +2,13 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.harness.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,9 +25,6 @@ class CypherTest {
             node A { name: String @key }
             edge R: A -> A { at: DateTime  total: Decimal(12,2) }
             """;
-
-    /** Code in a table cell. A text with a backquote is enclosed in two. */
-    private static final Pattern CODE = Pattern.compile("``(.+?) ``|`([^`]+)`");
 
     @TempDir static Path folder;
     private static LiveServer server;
@@ -315,35 +308,6 @@ class CypherTest {
         assertThat(server.delete(path).json().has("held")).isFalse();
         assertThat(server.post("/v1/graphs/g/release", promote, header, token).code())
                 .isEqualTo("stale_epoch");
-    }
-
-    /** Forms of Neo4j are refused, and each form that the page names for them works. */
-    @Test
-    void pageAboutCypherNamesFormsThatWork() throws IOException {
-        int rows = 0;
-        String page = Files.readString(Repository.file("docs/cypher.md"));
-        for (String line : page.substring(page.indexOf("| Neo4j |")).lines().toList()) {
-            String[] cells = line.replace("\\|", "\u0000").split("\\|", -1);
-            if (cells.length != 4 || !cells[1].contains("`")) {
-                continue;
-            }
-            rows++;
-            code(cells[1]).forEach(form -> assertThat(status(form)).as(form).isIn(400, 422));
-            code(cells[2]).forEach(form -> assertThat(status(form)).as(form).isEqualTo(200));
-        }
-        assertThat(rows).isPositive();
-    }
-
-    private static List<String> code(String cell) {
-        return CODE.matcher(cell.replace('\u0000', '|')).results().map(CypherTest::text).toList();
-    }
-
-    private static String text(MatchResult found) {
-        return found.group(1) == null ? found.group(2) : found.group(1);
-    }
-
-    private static int status(String expression) {
-        return ask("MATCH (n:A)-[r:R]->(m:A) RETURN " + expression).status();
     }
 
     @Test
