@@ -35,7 +35,10 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "NO_KEY":
             return [`${plural(rows, "row")} without a usable value in ${column}, ${some}`, "They are left out."];
         case "NOT_FINITE":
-            return [`${plural(rows, "row")} without a finite number in ${column}, ${some}`, "These values become null."];
+            return [
+                `${plural(rows, "row")} without a finite number in ${column}, ${some}`,
+                "These values become null.",
+            ];
         case "UNCLEAR_NUMBER":
             return [
                 `${column} has values ${some}, whose separator can mean thousands or decimals`,
