@@ -42,6 +42,16 @@ public final class RegularExpression {
 
     /** Compiles a pattern of at most 10,000 instructions. */
     public static RegularExpression of(String source, LongConsumer work) {
+        return of(source, work, _ -> {});
+    }
+
+    /**
+     * Compiles a pattern that the caller will keep.
+     *
+     * @param size gets the size of the program before it is built, and can throw to refuse it; in
+     *     instructions, with the ranges of character classes counted by the memory they take
+     */
+    public static RegularExpression of(String source, LongConsumer work, LongConsumer size) {
         if (source.length() > LENGTH_MAX) {
             throw new IllegalArgumentException(
                     "it has more than %,d characters".formatted(LENGTH_MAX));
@@ -49,6 +59,7 @@ public final class RegularExpression {
         try {
             var _ = java.util.regex.Pattern.compile(source);
             var translation = new Translation(source, work);
+            size.accept(translation.size() + translation.text().length() / 32);
             work.accept(translation.text().length() + 16 * translation.size());
             return new RegularExpression(source, translation);
         } catch (PatternSyntaxException e) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.value.NumberOperations;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** Names of Cypher types, such as {@code INTEGER}, for values of queries. */
 public final class ValueTypes {
     private ValueTypes() {}
+
+    /** The DECIMAL that a finite FLOAT equals in queries. */
+    public static BigDecimal decimal(double value) {
+        return NumberOperations.decimal(value);
+    }
 
     /** The name of a value's type, like {@code INTEGER}. */
     public static String name(@Nullable Object value) {

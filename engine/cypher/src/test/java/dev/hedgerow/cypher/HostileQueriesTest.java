@@ -116,6 +116,48 @@ class HostileQueriesTest {
                 "RETURN datetime.fromEpoch(9000000000000000000, 0)");
     }
 
+    /** An expression for 2^doublings copies of a string. */
+    private static String copies(String text, int doublings) {
+        return "reduce(s = '%s', i IN range(1, %d) | s + s)".formatted(text, doublings);
+    }
+
+    /** Single calls that are quadratic if written simply, and loops over linear ones. */
+    static Stream<String> operations() {
+        String loop = "RETURN any(x IN " + ENDLESS + " WHERE (%s) IS NULL)";
+        String strings = "WITH %1$s AS s, %1$s AS t ".formatted(copies("a", 21));
+        String marks = copies("\u0301", 14) + " + " + copies("\u0323", 14);
+        String zeros = "0, ".repeat(17);
+        return Stream.of(
+                "RETURN btrim(%s, %s + 'a')".formatted(copies("a", 17), copies("b", 17)),
+                "RETURN rtrim(%s, %s + 'a')".formatted(copies("a", 17), copies("b", 17)),
+                "RETURN toUpper(%s)".formatted(copies("ß", 16)),
+                "RETURN toLower(%s)".formatted(copies("İ", 16)),
+                "RETURN toLower(%s)".formatted(copies("Σ", 12)),
+                "RETURN toBoolean(%s)".formatted(copies("İ", 16)),
+                "RETURN round(1.5, 0, %s)".formatted(copies("ß", 16)),
+                "RETURN date.truncate(%s, date())".formatted(copies("İ", 16)),
+                "RETURN date()[%s]".formatted(copies("İ", 16)),
+                "RETURN normalize(%s)".formatted(marks),
+                "RETURN (%s) IS NORMALIZED".formatted(marks),
+                "RETURN normalize(%s, NFKC)".formatted(copies("\uFDFA", 20)),
+                "RETURN " + "ß".repeat(1 << 16) + " " + "ß".repeat(1 << 16),
+                "RETURN " + "İ".repeat(1 << 16) + "()",
+                strings + loop.formatted("s STARTS WITH t"),
+                strings + loop.formatted("s + t"),
+                strings + loop.formatted("'a' <= s <= t"),
+                strings + "WITH s, [t] AS l " + loop.formatted("s IN l"),
+                strings + "UNWIND " + ENDLESS + " AS x RETURN max(s)",
+                "WITH %s AS s, %s + 'b' AS t ".formatted(copies("a", 10), copies("a", 9))
+                        + loop.formatted("s CONTAINS t"),
+                "WITH reduce(l = [1], i IN range(1, 24) | tail([%sl, l])) AS l RETURN l = l"
+                        .formatted(zeros),
+                "WITH [%s[i IN range(1, 50000) | i]][1..] AS l ".formatted(zeros)
+                        + loop.formatted("l = l"),
+                "WITH [j IN [1, 2] | reduce(l = range(1, 100000) + j, i IN range(1, 500) | [l])] AS p"
+                        + " RETURN p[0] < p[1]",
+                "UNWIND " + ENDLESS + " AS x RETURN count(DISTINCT [" + zeros + "x, -31 * x])");
+    }
+
     static Stream<String> patterns() {
         return Stream.of(
                 "MATCH (a), (b), (c) RETURN count(*)",
@@ -214,7 +256,7 @@ class HostileQueriesTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"values", "patterns", "texts"})
+    @MethodSource({"values", "operations", "patterns", "texts"})
     void queryEndsInTime(String text) {
         long late = Long.MAX_VALUE;
         for (int run = 0; run < RUNS && late > LATE_MAX.toMillis(); run++) {

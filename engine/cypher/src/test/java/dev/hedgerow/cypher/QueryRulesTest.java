@@ -145,4 +145,10 @@ class QueryRulesTest {
         assertThat(row.getFirst()).isEqualTo(sum);
         assertThat(scans).hasValue(expected);
     }
+
+    @Test
+    void integerBeyond64BitsIsReferredToParameters() {
+        assertThatThrownBy(() -> TestEngine.rows(graph(), "RETURN 18446744073709551615"))
+                .hasMessageContaining("as a parameter");
+    }
 }

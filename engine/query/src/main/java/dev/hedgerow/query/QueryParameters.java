@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * with {@code $}. Results of queries can have the same form.
  */
 public final class QueryParameters {
+    /** Characters of a typed value; parsing a decimal takes quadratic time. */
+    private static final int TEXT_MAX = 1_000;
+
     private final boolean typed;
 
     private QueryParameters(boolean typed) {
@@ -81,6 +84,11 @@ public final class QueryParameters {
             return members(map);
         }
         String text = String.valueOf(value);
+        if (text.length() > TEXT_MAX) {
+            throw invalid(
+                    "A parameter of the type '%.40s' has at most %,d characters."
+                            .formatted(type, TEXT_MAX));
+        }
         try {
             return switch (type) {
                 case "$date" -> LocalDate.parse(text);

@@ -14,7 +14,7 @@ public final class KeyValues {
     public static List<Object> of(List<Property> key, Map<String, Object> values) {
         var typed = new ArrayList<Object>(key.size());
         for (Property property : key) {
-            Object raw = RawValues.of(values.get(property.name()));
+            Object raw = RawValues.of(property.type(), values.get(property.name()));
             if (!(Values.typed(property, raw, "") instanceof Values.Typed(Object found))
                     || found == null) {
                 return List.of();

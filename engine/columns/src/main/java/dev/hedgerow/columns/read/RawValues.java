@@ -2,8 +2,10 @@ package dev.hedgerow.columns.read;
 
 import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
@@ -17,7 +19,19 @@ import org.jspecify.annotations.Nullable;
 public final class RawValues {
     private RawValues() {}
 
-    public static @Nullable Object of(@Nullable Object value) {
+    /** The raw value for a property. A float becomes the exact number that it equals in queries. */
+    public static @Nullable Object of(ValueType type, @Nullable Object value) {
+        if (type instanceof ValueType.ListOf(ValueType element) && value instanceof List<?> list) {
+            return list.stream().<@Nullable Object>map(each -> of(element, each)).toList();
+        }
+        boolean exact =
+                type.isNumber() && type != ValueType.Scalar.F32 && type != ValueType.Scalar.F64;
+        return exact && value instanceof Double number && Double.isFinite(number)
+                ? ValueTypes.decimal(number)
+                : of(value);
+    }
+
+    private static @Nullable Object of(@Nullable Object value) {
         return switch (value) {
             case ZonedDateTime time -> time.toInstant().toString();
             case Temporal time -> time.toString();

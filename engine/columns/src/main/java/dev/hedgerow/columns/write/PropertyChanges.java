@@ -95,7 +95,7 @@ final class PropertyChanges {
                             .formatted(property.name(), value, property.type()),
                     "convert it with toString()");
         }
-        return switch (Values.typed(property, RawValues.of(value), place)) {
+        return switch (Values.typed(property, RawValues.of(property.type(), value), place)) {
             case Values.Typed(Object found) when found != null -> found;
             case Values.Typed _ -> throw new IllegalStateException("no value for " + value);
             case Values.Refused(Violation violation) -> throw refused(violation);

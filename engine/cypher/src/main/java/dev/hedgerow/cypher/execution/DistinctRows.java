@@ -75,7 +75,7 @@ public final class DistinctRows extends Operator {
         for (Slot slot : slots) {
             key.add(key(slot, batch, row, budget));
         }
-        return key;
+        return GroupKey.composite(key, budget);
     }
 
     /**

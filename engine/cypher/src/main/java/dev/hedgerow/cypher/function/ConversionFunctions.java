@@ -6,6 +6,7 @@ import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.HedgerowException;
@@ -14,7 +15,6 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.temporal.Temporal;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +62,7 @@ final class ConversionFunctions {
                                     : list(name + "List", a[0]);
                     var converted = new ListValue();
                     for (Object each : list) {
+                        context.budget().visit(each);
                         converted.append(orNull(conversion, each), context.budget());
                     }
                     return converted;
@@ -162,7 +163,7 @@ final class ConversionFunctions {
             case Boolean truth -> truth;
             case Long number -> number != 0;
             case String text ->
-                    switch (text.strip().toLowerCase(Locale.ROOT)) {
+                    switch (Keywords.lower(text.strip())) {
                         case "true" -> true;
                         case "false" -> false;
                         default -> null;

@@ -83,15 +83,17 @@ public final class FunctionLibrary {
         operators.add(
                 IS_NORMALIZED + "(value: ANY, form: STRING)",
                 "",
-                (_, a) ->
+                (context, a) ->
                         a[0] instanceof String text
                                 ? (Object)
-                                        Normalizer.isNormalized(
-                                                text,
-                                                Arguments.keyword(
-                                                        Normalizer.Form.class,
-                                                        "IS NORMALIZED",
-                                                        a[1]))
+                                        UnicodeConversions.normalized(
+                                                        text,
+                                                        Arguments.keyword(
+                                                                Normalizer.Form.class,
+                                                                "IS NORMALIZED",
+                                                                a[1]),
+                                                        context.budget())
+                                                .equals(text)
                                 : null);
     }
 

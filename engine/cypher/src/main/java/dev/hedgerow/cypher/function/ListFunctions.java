@@ -45,7 +45,7 @@ final class ListFunctions {
         registry.add(
                 "tail(list: LIST): LIST",
                 "All elements but the first.",
-                (_, a) -> tail(list("tail", a[0])));
+                (context, a) -> tail(list("tail", a[0]), context.budget()));
         registry.add(
                 "reverse(value: LIST | STRING): LIST | STRING",
                 "The value in reverse order.",
@@ -168,6 +168,7 @@ final class ListFunctions {
 
     private static long indexOf(List<?> list, @Nullable Object value, Budget budget) {
         for (int i = 0; i < list.size(); i++) {
+            budget.step();
             budget.visit(value);
             if (Objects.equals(Comparisons.equal(list.get(i), value), true)) {
                 return i;
@@ -219,8 +220,8 @@ final class ListFunctions {
         return list.isEmpty() ? null : list.getFirst();
     }
 
-    private static Object tail(List<?> list) {
-        return list.isEmpty() ? List.of() : list.subList(1, list.size());
+    private static Object tail(List<?> list, Budget budget) {
+        return list.isEmpty() ? List.of() : ListValue.slice(list, 1, list.size(), budget);
     }
 
     private static Object reverse(CallContext context, @Nullable Object value) {

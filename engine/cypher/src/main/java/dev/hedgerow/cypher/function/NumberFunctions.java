@@ -4,10 +4,10 @@ import static dev.hedgerow.cypher.function.Arguments.number;
 import static dev.hedgerow.cypher.function.Arguments.real;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.value.NumberOperations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +124,7 @@ final class NumberFunctions {
 
     private static RoundingMode mode(String name) {
         try {
-            return RoundingMode.valueOf(name.toUpperCase(Locale.ROOT));
+            return RoundingMode.valueOf(Keywords.upper(name));
         } catch (IllegalArgumentException _) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
                     "'%s' is not a rounding mode. Use HALF_UP, HALF_EVEN, UP, DOWN, CEILING or FLOOR."

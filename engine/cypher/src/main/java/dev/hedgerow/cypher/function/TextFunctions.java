@@ -3,14 +3,16 @@ package dev.hedgerow.cypher.function;
 import static dev.hedgerow.cypher.function.Arguments.index;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
+import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.TextSearch;
 import java.text.Normalizer;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +25,21 @@ final class TextFunctions {
             registry.add(
                     name + "(input: STRING): STRING",
                     "The string in upper case.",
-                    (_, a) -> text("toUpper", a[0]).toUpperCase(Locale.ROOT));
+                    (context, a) ->
+                            UnicodeConversions.upper(text("toUpper", a[0]), context.budget()));
         }
         for (String name : new String[] {"toLower", "lower"}) {
             registry.add(
                     name + "(input: STRING): STRING",
                     "The string in lower case.",
-                    (_, a) -> text("toLower", a[0]).toLowerCase(Locale.ROOT));
+                    (context, a) ->
+                            UnicodeConversions.lower(text("toLower", a[0]), context.budget()));
         }
         for (String name : new String[] {"trim", "btrim"}) {
             registry.add(
                     name + "(input: STRING, characters?: STRING): STRING",
                     "Removes whitespace, or the given characters, at both ends.",
-                    (_, a) -> trim(a, true, true));
+                    (context, a) -> trim(context.budget(), a, true, true));
         }
         for (String name : new String[] {"char_length", "character_length"}) {
             registry.add(
@@ -92,11 +96,11 @@ final class TextFunctions {
         registry.add(
                 "ltrim(input: STRING, characters?: STRING): STRING",
                 "Removes leading whitespace, or the given characters.",
-                (_, a) -> trim(a, true, false));
+                (context, a) -> trim(context.budget(), a, true, false));
         registry.add(
                 "rtrim(input: STRING, characters?: STRING): STRING",
                 "Removes trailing whitespace, or the given characters.",
-                (_, a) -> trim(a, false, true));
+                (context, a) -> trim(context.budget(), a, false, true));
         registry.add(
                 "replace(input: STRING, search: STRING, replacement: STRING, limit?: INTEGER): STRING",
                 "Replaces every occurrence, or the first few.",
@@ -127,13 +131,14 @@ final class TextFunctions {
         registry.add(
                 "normalize(input: STRING, form?: NFC | NFD | NFKC | NFKD): STRING",
                 "A Unicode normalization form; NFC by default.",
-                (_, a) ->
-                        Normalizer.normalize(
+                (context, a) ->
+                        UnicodeConversions.normalized(
                                 text("normalize", a[0]),
                                 a.length > 1
                                         ? Arguments.keyword(
                                                 Normalizer.Form.class, "normalize", a[1])
-                                        : Normalizer.Form.NFC));
+                                        : Normalizer.Form.NFC,
+                                context.budget()));
         registry.add(
                 "randomUUID(): STRING",
                 "A random UUID of version 4.",
@@ -155,22 +160,35 @@ final class TextFunctions {
         return new UUID((high & ~0xF000L) | 0x4000L, (low & (-1L >>> 2)) | (1L << 63)).toString();
     }
 
-    private static String trim(@Nullable Object[] arguments, boolean begin, boolean end) {
+    private static String trim(
+            Budget budget, @Nullable Object[] arguments, boolean begin, boolean end) {
         String text = text("trim", arguments[0]);
-        String characters = arguments.length > 1 ? text("trim", arguments[1]) : null;
+        IntPredicate trimmed =
+                arguments.length > 1
+                        ? codePoints(text("trim", arguments[1]), budget)::get
+                        : Character::isWhitespace;
         int from = 0;
         int to = text.length();
-        while (begin && from < to && isTrimmed(text.codePointAt(from), characters)) {
+        while (begin && from < to && trimmed.test(text.codePointAt(from))) {
+            budget.step();
             from += Character.charCount(text.codePointAt(from));
         }
-        while (end && to > from && isTrimmed(text.codePointBefore(to), characters)) {
+        while (end && to > from && trimmed.test(text.codePointBefore(to))) {
+            budget.step();
             to -= Character.charCount(text.codePointBefore(to));
         }
         return text.substring(from, to);
     }
 
-    private static boolean isTrimmed(int next, @Nullable String characters) {
-        return characters == null ? Character.isWhitespace(next) : characters.indexOf(next) >= 0;
+    private static BitSet codePoints(String text, Budget budget) {
+        var points = new BitSet();
+        text.codePoints()
+                .forEach(point -> {
+                    budget.step();
+                    points.set(point);
+                });
+        budget.step(points.size() >>> 11);
+        return points;
     }
 
     private static Object replace(CallContext context, @Nullable Object[] arguments) {

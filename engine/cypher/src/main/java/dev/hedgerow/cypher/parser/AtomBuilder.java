@@ -18,6 +18,7 @@ import dev.hedgerow.cypher.ast.Expression.QuantifierKind;
 import dev.hedgerow.cypher.ast.Expression.Reduce;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
@@ -211,7 +212,7 @@ final class AtomBuilder {
                     true, ExpressionBuilder.negated(true, pattern, position), position);
         }
         return new FunctionCall(
-                FunctionLibrary.canonical(name.toLowerCase(Locale.ROOT)),
+                FunctionLibrary.canonical(Keywords.lower(name)),
                 context.DISTINCT() != null,
                 arguments,
                 position);

@@ -1,10 +1,10 @@
 package dev.hedgerow.cypher.parser;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.antlr.v4.runtime.BaseErrorListener;
 import org.antlr.v4.runtime.RecognitionException;
@@ -90,7 +90,7 @@ final class FirstError extends BaseErrorListener {
             return "The query ends too early." + missing(open, token, tokens);
         }
         String unexpected = "'%s' is not valid here".formatted(shortened(token));
-        if (!open.isEmpty() && KEYWORDS.contains(text.toUpperCase(Locale.ROOT))) {
+        if (!open.isEmpty() && KEYWORDS.contains(Keywords.upper(text))) {
             return "%s. Close the '%s' before it.".formatted(unexpected, open);
         }
         return SpellingSuggester.word(text, KEYWORDS)

@@ -42,7 +42,9 @@ final class Literals {
             }
         } catch (NumberFormatException _) {
             throw CypherError.INTEGER_OVERFLOW.at(
-                    position, "%s is not in the range of integers (64 bits).".formatted(text));
+                    position,
+                    "%s is not in the range of integers (64 bits). Pass it as a parameter, which makes it a DECIMAL."
+                            .formatted(text));
         }
         if (!REAL.matcher(digits).matches()) {
             throw CypherError.INVALID_NUMBER_LITERAL.at(

@@ -216,7 +216,8 @@ final class ExpressionCompiler {
                 ListEvaluators.slice(
                         target.value(x, batch, row),
                         from == null ? (Object) 0L : from.value(x, batch, row),
-                        to == null ? (Object) (long) Integer.MAX_VALUE : to.value(x, batch, row));
+                        to == null ? (Object) (long) Integer.MAX_VALUE : to.value(x, batch, row),
+                        x.budget());
     }
 
     private static Evaluator list(List<Evaluator> items) {
@@ -330,6 +331,7 @@ final class ExpressionCompiler {
             Object left = terms.getFirst().value(x, batch, row);
             for (int i = 0; i < operators.size(); i++) {
                 Object right = terms.get(i + 1).value(x, batch, row);
+                x.budget().visit(left);
                 Boolean holds = Comparisons.holds(operators.get(i), left, right);
                 if (holds == null) {
                     unknown = true;
@@ -393,8 +395,8 @@ final class ExpressionCompiler {
                         .toList();
         return (x, batch, row) -> {
             Object wanted = subject == null ? null : subject.value(x, batch, row);
-            x.budget().visit(wanted);
             for (int i = 0; i < conditions.size(); i++) {
+                x.budget().visit(wanted);
                 Object condition = conditions.get(i).value(x, batch, row);
                 boolean holds =
                         subject == null

@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.List;
@@ -112,14 +113,14 @@ final class ListEvaluators {
 
     /** A part of a list; indexes below 0 count from the end. */
     static @Nullable Object slice(
-            @Nullable Object target, @Nullable Object from, @Nullable Object to) {
+            @Nullable Object target, @Nullable Object from, @Nullable Object to, Budget budget) {
         if (target == null || from == null || to == null) {
             return null;
         }
         List<?> list = elements(target);
         int first = bound(from, list.size());
         int last = bound(to, list.size());
-        return first >= last ? List.of() : list.subList(first, last);
+        return first >= last ? List.of() : ListValue.slice(list, first, last, budget);
     }
 
     private static int bound(Object index, int size) {

@@ -97,10 +97,9 @@ final class VariableEvaluators {
             implements Evaluator {
         @Override
         public @Nullable Object value(Execution execution, Batch batch, int row) {
-            return Comparisons.holds(
-                    operator,
-                    property.value(execution, batch, row),
-                    constant.value(execution, batch, row));
+            Object value = property.value(execution, batch, row);
+            execution.budget().visit(value);
+            return Comparisons.holds(operator, value, constant.value(execution, batch, row));
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.temporal;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.ast.Keywords;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetTime;
@@ -9,7 +10,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads components of dates, times and durations, like {@code birthday.year}. */
@@ -24,7 +24,7 @@ public final class TemporalComponents {
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID when the type does not have it
      */
     public static Object get(Object value, String written) {
-        String name = written.toLowerCase(Locale.ROOT);
+        String name = Keywords.lower(written);
         Object component = value instanceof DurationValue duration ? of(duration, name) : null;
         LocalDate date = TemporalType.date(value);
         if (date != null) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.temporal;
 
+import dev.hedgerow.cypher.ast.Keywords;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -8,7 +9,6 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.time.temporal.Temporal;
-import java.util.Locale;
 import java.util.Map;
 
 /** Rounds dates and times down to a unit. */
@@ -32,7 +32,7 @@ public final class Truncation {
             throw TemporalType.invalid("The value cannot be truncated to this type.");
         }
         LocalDate day = date == null ? LocalDate.EPOCH : date;
-        String name = unit.toLowerCase(Locale.ROOT);
+        String name = Keywords.lower(unit);
         boolean belowDay =
                 switch (name) {
                     case "hour", "minute", "second", "millisecond", "microsecond" -> true;

@@ -1,12 +1,15 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +76,12 @@ public final class Budget {
     public void visit(@Nullable Object value) {
         if (value instanceof String text) {
             step(text.length() >>> 8);
-        } else if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
+        } else if (value instanceof BigDecimal number) {
+            step((long) number.precision() * number.precision() / 256);
+        } else if (value instanceof Collection<?>
+                || value instanceof Map<?, ?>
+                || value instanceof VectorValue
+                || value instanceof PathValue) {
             step(1 + (ValueSizes.of(value) >>> 5));
         }
     }

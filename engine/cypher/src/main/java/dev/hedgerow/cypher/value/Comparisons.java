@@ -80,7 +80,8 @@ public final class Comparisons {
                     && operator.accepts(NumberOperations.compare(first, second));
         }
         if (left instanceof List<?> first && right instanceof List<?> second) {
-            return holds(operator, first, second);
+            Difference difference = difference(first, second);
+            return difference == null ? (Boolean) operator.accepts(0) : difference.holds(operator);
         }
         Integer order = compare(left, right);
         if (order == null) {
@@ -90,19 +91,36 @@ public final class Comparisons {
         return operator.accepts(order);
     }
 
-    private static @Nullable Boolean holds(
-            ComparisonOperator operator, List<?> left, List<?> right) {
+    /**
+     * The elements, or else the sizes, that decide the order of two lists.
+     *
+     * @param known whether they are known to differ
+     */
+    private record Difference(@Nullable Object left, @Nullable Object right, boolean known) {
+        @Nullable Boolean holds(ComparisonOperator operator) {
+            return known ? Comparisons.holds(operator, left, right) : null;
+        }
+    }
+
+    /** The first difference, in one pass however deep the lists are; null for equal lists. */
+    private static @Nullable Difference difference(List<?> left, List<?> right) {
         int common = Math.min(left.size(), right.size());
         for (int i = 0; i < common; i++) {
-            Boolean same = equal(left.get(i), right.get(i));
-            if (same == null) {
-                return null;
-            }
-            if (!same) {
-                return holds(operator, left.get(i), right.get(i));
+            if (left.get(i) instanceof List<?> first && right.get(i) instanceof List<?> second) {
+                Difference inner = difference(first, second);
+                if (inner != null) {
+                    return inner;
+                }
+            } else {
+                Boolean same = equal(left.get(i), right.get(i));
+                if (same == null || !same) {
+                    return new Difference(left.get(i), right.get(i), same != null);
+                }
             }
         }
-        return operator.accepts(Integer.compare(left.size(), right.size()));
+        return left.size() == right.size()
+                ? null
+                : new Difference((long) left.size(), (long) right.size(), true);
     }
 
     private static @Nullable Integer compare(@Nullable Object left, @Nullable Object right) {

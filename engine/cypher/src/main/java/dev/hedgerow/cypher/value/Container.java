@@ -1,6 +1,8 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +20,21 @@ public sealed interface Container permits ListValue, MapValue {
     /** Levels of lists and maps in each other, from 1. */
     int depth();
 
-    /** An element as it is kept: a list that computes its elements is written out. */
+    /**
+     * An element as it is kept. Other lists and maps, such as ranges and parameters, become
+     * containers, because their sizes are only estimated from a sample.
+     */
     static @Nullable Object element(@Nullable Object value, Budget budget) {
-        return value instanceof RangeList range ? ListValue.of(range, budget) : value;
+        if (value instanceof Container) {
+            return value;
+        }
+        if (value instanceof Map<?, ?> map) {
+            var copy = new MapValue();
+            budget.step(map.size());
+            copy.putAll(Properties.all(map), budget);
+            return copy;
+        }
+        return value instanceof List<?> list ? ListValue.of(list, budget) : value;
     }
 
     /** The depth of a container with this element. */

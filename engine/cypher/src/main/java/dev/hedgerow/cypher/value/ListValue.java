@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.value;
 import dev.hedgerow.cypher.ValueSizes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A list that a query has made. */
@@ -23,6 +24,15 @@ public final class ListValue extends ArrayList<@Nullable Object> implements Cont
             list.append(each, budget);
         }
         return list;
+    }
+
+    /**
+     * The elements between two indexes. A view of a container would hide its size and depth from
+     * the limits, so that is copied.
+     */
+    public static List<?> slice(List<?> list, int from, int to, Budget budget) {
+        List<?> view = list.subList(from, to);
+        return list instanceof Container ? of(view, budget) : view;
     }
 
     @Override

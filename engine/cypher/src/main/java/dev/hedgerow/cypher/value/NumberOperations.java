@@ -12,6 +12,7 @@ import java.math.MathContext;
 public final class NumberOperations {
     private static final long EXACT = 1L << 53;
     private static final int SCALE_MAX = 1_000;
+    private static final int DIGITS_MAX = 2 * SCALE_MAX + 1;
 
     private NumberOperations() {}
 
@@ -32,7 +33,7 @@ public final class NumberOperations {
             if (left instanceof Long first && right instanceof Long second) {
                 return integers(operator, first, second);
             }
-            return checked((BigDecimal) decimals(operator, decimal(left), decimal(right)));
+            return checked(decimals(operator, checked(decimal(left)), checked(decimal(right))));
         } catch (ArithmeticException _) {
             if (right.doubleValue() == 0 && operator != BinaryOperator.MULTIPLY) {
                 throw CypherError.DIVISION_BY_ZERO.of(
@@ -65,7 +66,7 @@ public final class NumberOperations {
         };
     }
 
-    private static Object decimals(BinaryOperator operator, BigDecimal left, BigDecimal right) {
+    private static BigDecimal decimals(BinaryOperator operator, BigDecimal left, BigDecimal right) {
         return switch (operator) {
             case ADD -> left.add(right);
             case SUBTRACT -> left.subtract(right);
@@ -84,11 +85,11 @@ public final class NumberOperations {
     /**
      * A decimal number that can be computed with.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for one with a huge exponent,
-     *     because its digits would fill the memory
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for one with a huge exponent or
+     *     too many digits, which would fill the memory
      */
     public static BigDecimal checked(BigDecimal number) {
-        if (Math.abs((long) number.scale()) > SCALE_MAX) {
+        if (Math.abs((long) number.scale()) > SCALE_MAX || number.precision() > DIGITS_MAX) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
                     CypherError.Type.ARITHMETIC,
                     "The number %s is out of range.".formatted(number.round(new MathContext(5))));
@@ -96,16 +97,22 @@ public final class NumberOperations {
         return number;
     }
 
-    private static BigDecimal decimal(Number number) {
+    /**
+     * The decimal that a finite number equals. For a float that is its shortest decimal form, as a
+     * user writes it. Among the 64-bit integers it is the exact value, because floats compare with
+     * those exactly and equality must be transitive. Both round to the float, so order is kept.
+     */
+    public static BigDecimal decimal(Number number) {
         return switch (number) {
-            case BigDecimal decimal -> checked(decimal);
+            case BigDecimal decimal -> decimal;
             case Long integer -> BigDecimal.valueOf(integer);
-            default -> new BigDecimal(number.doubleValue());
+            default -> {
+                double value = number.doubleValue();
+                yield Math.abs(value) >= EXACT && Math.abs(value) <= 0x1p63
+                        ? new BigDecimal(value)
+                        : BigDecimal.valueOf(value);
+            }
         };
-    }
-
-    private static BigDecimal exact(Number number) {
-        return number instanceof BigDecimal decimal ? decimal : decimal(number);
     }
 
     /** The opposite number. */
@@ -122,21 +129,29 @@ public final class NumberOperations {
         return number instanceof Double value && value.isNaN();
     }
 
-    /** Exact comparison of numbers of any type. NaN is greater than all others. */
+    /** The total order of numbers, by their {@link #decimal}. NaN is greater than all others. */
     public static int compare(Number left, Number right) {
         if (left instanceof Long first && right instanceof Long second) {
             return Long.compare(first, second);
         }
-        boolean small =
-                !(left instanceof BigDecimal)
-                        && !(right instanceof BigDecimal)
-                        && Math.abs(left.doubleValue()) < EXACT;
+        if (!isFinite(left) || !isFinite(right)) {
+            return Double.compare(
+                    isFinite(left) ? 0 : left.doubleValue(),
+                    isFinite(right) ? 0 : right.doubleValue());
+        }
+        if (left instanceof BigDecimal || right instanceof BigDecimal) {
+            return decimal(left).compareTo(decimal(right));
+        }
         double first = left.doubleValue();
         double second = right.doubleValue();
-        if (small || !Double.isFinite(first) || !Double.isFinite(second)) {
-            return first == second ? 0 : Double.compare(first, second);
+        if (first != second) {
+            return Double.compare(first, second);
         }
-        return exact(left).compareTo(exact(right));
+        return Math.abs(first) < EXACT ? 0 : decimal(left).compareTo(decimal(right));
+    }
+
+    private static boolean isFinite(Number number) {
+        return !(number instanceof Double value) || Double.isFinite(value);
     }
 
     /** The same object for all numbers that are equal. */
@@ -155,7 +170,7 @@ public final class NumberOperations {
                 return plain.longValueExact();
             }
             double near = plain.doubleValue();
-            return Double.isFinite(near) && new BigDecimal(near).compareTo(plain) == 0
+            return Double.isFinite(near) && decimal(near).compareTo(plain) == 0
                     ? (Object) near
                     : plain;
         }

@@ -5,9 +5,7 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
 import java.time.temporal.Temporal;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The operators with two operands, except the logical ones, comparisons and {@code =~}. */
@@ -17,6 +15,10 @@ public final class Operators {
     /** The result of an operator; null when an operand is null, except in lists. */
     public static @Nullable Object apply(
             BinaryOperator operator, @Nullable Object left, @Nullable Object right, Budget budget) {
+        if (operator != BinaryOperator.IN) {
+            budget.visit(left);
+            budget.visit(right);
+        }
         return switch (operator) {
             case IN -> contains(left, right, budget);
             case STARTS_WITH ->
@@ -47,7 +49,7 @@ public final class Operators {
                     "IN needs a list, not %s.".formatted(ValueFormat.described(list)));
         }
         boolean unknown = false;
-        boolean large = element instanceof Collection<?> || element instanceof Map<?, ?>;
+        boolean large = !(element instanceof Long || element instanceof Double);
         for (Object each : elements) {
             budget.step();
             if (large) {

@@ -23,7 +23,9 @@ public final class TextSearch {
     /** The first place from an index on, or -1. */
     public int find(String text, int from) {
         if ((long) text.length() * part.length() <= SIMPLE_MAX) {
-            return text.indexOf(part, from);
+            int at = text.indexOf(part, from);
+            budget.step(Math.max(1L, (at < 0 ? text.length() : at) - from) * part.length() / 256);
+            return at;
         }
         if (borders.length == 0) {
             budget.admit(4L * part.length());

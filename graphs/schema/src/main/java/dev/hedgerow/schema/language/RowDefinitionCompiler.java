@@ -21,10 +21,12 @@ final class RowDefinitionCompiler {
 
     private final Problems problems;
     private final PropertyCompiler compiler;
+    private final CheckPatterns patterns;
 
     RowDefinitionCompiler(Problems problems) {
         this.problems = problems;
         this.compiler = new PropertyCompiler(problems);
+        this.patterns = new CheckPatterns(problems);
     }
 
     /**
@@ -43,7 +45,7 @@ final class RowDefinitionCompiler {
             }
         }
         var columns = new ColumnsCompiler(problems, edge, compiled, unreadable);
-        var rule = new RuleCompiler(problems, columns);
+        var rule = new RuleCompiler(problems, columns, patterns);
         var byName = new HashMap<String, Property>();
         compiled.forEach(property -> byName.put(property.name(), property));
         for (PropertySyntax syntax : distinct) {

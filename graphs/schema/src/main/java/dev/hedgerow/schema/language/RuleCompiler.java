@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.language;
 
-import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
@@ -20,20 +19,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
 final class RuleCompiler {
-    private static final int PATTERN_MAX = 1_000;
     private static final Set<String> METRICS = Set.of("cosine", "l2", "dot");
     private static final int UNNUMBERED = 0;
 
     private final Problems problems;
     private final ColumnsCompiler columns;
+    private final CheckPatterns patterns;
     private final List<Constraint> constraints = new ArrayList<>();
     private final Set<Object> distinct = new HashSet<>();
     private @Nullable Token keyAt;
     private List<Integer> key = List.of();
 
-    RuleCompiler(Problems problems, ColumnsCompiler columns) {
+    RuleCompiler(Problems problems, ColumnsCompiler columns, CheckPatterns patterns) {
         this.problems = problems;
         this.columns = columns;
+        this.patterns = patterns;
     }
 
     List<Constraint> constraints() {
@@ -183,16 +183,10 @@ final class RuleCompiler {
         } else if (!(argument instanceof Argument.Literal literal)
                 || !(literal.value() instanceof String text)) {
             problems.report(argument.at(), "expected a pattern", "as in \"^[A-Z]+$\"");
-        } else if (text.length() > PATTERN_MAX) {
-            problems.report(
-                    argument.at(), "a pattern has at most %,d characters".formatted(PATTERN_MAX));
         } else {
-            try {
-                var pattern = RegularExpression.of(text, _ -> {});
-                add(mark, new Constraint.Check(UNNUMBERED, property.number(), pattern));
-            } catch (IllegalArgumentException e) {
-                problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), "");
-            }
+            patterns.compile(argument.at(), text)
+                    .map(pattern -> new Constraint.Check(UNNUMBERED, property.number(), pattern))
+                    .ifPresent(check -> add(mark, check));
         }
     }
 

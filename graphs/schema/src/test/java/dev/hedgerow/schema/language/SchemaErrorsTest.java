@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The errors of invalid schemas. */
 class SchemaErrorsTest {
@@ -32,6 +35,31 @@ class SchemaErrorsTest {
     @MethodSource("badSchemas")
     void badSchemaIsReportedWithTheFix(String text, List<String> expected) {
         assertThat(violations(text)).extracting(Violation::toString).isEqualTo(expected);
+    }
+
+    /** Types with one rule each; {@code #} in the pattern is the number of the type. */
+    private static String checks(int types, String pattern) {
+        return IntStream.range(0, types)
+                .mapToObj(i ->
+                        "node T# { p: String @check(\"%s\") }\n"
+                                .formatted(pattern)
+                                .replace("#", String.valueOf(i)))
+                .collect(Collectors.joining());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a{999}b{999}c{999}d{999}e{#}", "\\\\p{L}#"})
+    void patternsOfAllTypesShareOneLimit(String pattern) {
+        assertThat(violations(checks(300, pattern)))
+                .singleElement()
+                .asString()
+                .contains("the patterns of the schema are too large");
+    }
+
+    @Test
+    void usualAndRepeatedPatternsFitTheLimit() {
+        Schemas.parse("many.pg", checks(300, "^[A-Z]{2}-[0-9]+#$"));
+        Schemas.parse("same.pg", checks(1_000, "^\\\\p{L}.{1,255}$"));
     }
 
     /** Pairs from a file: a line with a schema, and indented lines with the reported errors. */
