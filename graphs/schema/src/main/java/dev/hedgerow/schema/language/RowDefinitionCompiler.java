@@ -21,12 +21,12 @@ final class RowDefinitionCompiler {
 
     private final Problems problems;
     private final PropertyCompiler compiler;
-    private final CheckPatterns patterns;
+    private final RuleCompiler.Patterns patterns;
 
     RowDefinitionCompiler(Problems problems) {
         this.problems = problems;
         this.compiler = new PropertyCompiler(problems);
-        this.patterns = new CheckPatterns(problems);
+        this.patterns = new RuleCompiler.Patterns(problems);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
@@ -9,6 +10,7 @@ import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,13 +26,13 @@ final class RuleCompiler {
 
     private final Problems problems;
     private final ColumnsCompiler columns;
-    private final CheckPatterns patterns;
+    private final Patterns patterns;
     private final List<Constraint> constraints = new ArrayList<>();
     private final Set<Object> distinct = new HashSet<>();
     private @Nullable Token keyAt;
     private List<Integer> key = List.of();
 
-    RuleCompiler(Problems problems, ColumnsCompiler columns, CheckPatterns patterns) {
+    RuleCompiler(Problems problems, ColumnsCompiler columns, Patterns patterns) {
         this.problems = problems;
         this.columns = columns;
         this.patterns = patterns;
@@ -195,6 +197,70 @@ final class RuleCompiler {
             constraints.add(constraint);
         } else {
             problems.report(mark.name(), "the rule is repeated", "remove it");
+        }
+    }
+
+    /**
+     * Compiles the patterns of one schema, each distinct one once. A short pattern can have a large
+     * program, and nodes cache many schemas, so the patterns share one limit of size and one of
+     * work.
+     */
+    static final class Patterns {
+        private static final int LENGTH_MAX = 1_000;
+        private static final long INSTRUCTIONS_MAX = 20_000;
+
+        /** Steps of translation; {@code [A-Z]} takes about 1,400. */
+        private static final long WORK_MAX = 4_000_000;
+
+        private final Problems problems;
+        private final Map<String, RegularExpression> compiled = new HashMap<>();
+        private long instructions;
+        private long work;
+
+        Patterns(Problems problems) {
+            this.problems = problems;
+        }
+
+        /** The compiled pattern; empty if a problem has been reported. */
+        Optional<RegularExpression> compile(Token at, String text) {
+            if (text.length() > LENGTH_MAX) {
+                problems.report(at, "a pattern has at most %,d characters".formatted(LENGTH_MAX));
+            } else if (!isExhausted()) {
+                try {
+                    return Optional.of(compiled.computeIfAbsent(text, this::counted));
+                } catch (IllegalArgumentException e) {
+                    if (isExhausted()) {
+                        problems.report(
+                                at,
+                                "the patterns of the schema are too large together: "
+                                        + e.getMessage(),
+                                "use fewer distinct patterns, smaller counts or fewer Unicode classes");
+                    } else {
+                        problems.report(at, "the pattern is invalid: " + e.getMessage(), "");
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
+        private RegularExpression counted(String text) {
+            return RegularExpression.of(text, steps -> charge(0, steps), size -> charge(size, 0));
+        }
+
+        private void charge(long size, long steps) {
+            instructions += size;
+            work += steps;
+            if (isExhausted()) {
+                throw new IllegalArgumentException(
+                        work > WORK_MAX
+                                ? "they have too many character classes"
+                                : "they have more than %,d instructions"
+                                        .formatted(INSTRUCTIONS_MAX));
+            }
+        }
+
+        private boolean isExhausted() {
+            return instructions > INSTRUCTIONS_MAX || work > WORK_MAX;
         }
     }
 }
