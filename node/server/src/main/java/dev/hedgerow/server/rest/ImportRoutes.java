@@ -119,13 +119,10 @@ final class ImportRoutes {
                                         .analyze(
                                                 principal,
                                                 account ->
-                                                        Proposal.charged(
-                                                                account,
-                                                                () ->
-                                                                        proposed(
-                                                                                principal, body,
-                                                                                folder, account,
-                                                                                progress)))));
+                                                        account.bind(() ->
+                                                                proposed(
+                                                                        principal, body, folder,
+                                                                        account, progress)))));
     }
 
     private ImportProposal proposed(
@@ -206,7 +203,7 @@ final class ImportRoutes {
                         choice.flatMap(FileChoice::key).orElse(List.of()),
                         types,
                         edges);
-        return new InputFile(path, targets, leftOut, Set.of(), table, progress);
+        return new InputFile(path, targets, leftOut, Set.of(), Optional.empty(), table, progress);
     }
 
     /** Writes the rows of a graph to a file. Returns its schema. */
