@@ -10,6 +10,7 @@ import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,20 +21,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
 final class RuleCompiler {
-    private static final int PATTERN_MAX = 1_000;
     private static final Set<String> METRICS = Set.of("cosine", "l2", "dot");
     private static final int UNNUMBERED = 0;
 
     private final Problems problems;
     private final ColumnsCompiler columns;
+    private final Patterns patterns;
     private final List<Constraint> constraints = new ArrayList<>();
     private final Set<Object> distinct = new HashSet<>();
     private @Nullable Token keyAt;
     private List<Integer> key = List.of();
 
-    RuleCompiler(Problems problems, ColumnsCompiler columns) {
+    RuleCompiler(Problems problems, ColumnsCompiler columns, Patterns patterns) {
         this.problems = problems;
         this.columns = columns;
+        this.patterns = patterns;
     }
 
     List<Constraint> constraints() {
@@ -183,16 +185,10 @@ final class RuleCompiler {
         } else if (!(argument instanceof Argument.Literal literal)
                 || !(literal.value() instanceof String text)) {
             problems.report(argument.at(), "expected a pattern", "as in \"^[A-Z]+$\"");
-        } else if (text.length() > PATTERN_MAX) {
-            problems.report(
-                    argument.at(), "a pattern has at most %,d characters".formatted(PATTERN_MAX));
         } else {
-            try {
-                var pattern = RegularExpression.of(text, _ -> {});
-                add(mark, new Constraint.Check(UNNUMBERED, property.number(), pattern));
-            } catch (IllegalArgumentException e) {
-                problems.report(argument.at(), "the pattern is invalid: " + e.getMessage(), "");
-            }
+            patterns.compile(argument.at(), text)
+                    .map(pattern -> new Constraint.Check(UNNUMBERED, property.number(), pattern))
+                    .ifPresent(check -> add(mark, check));
         }
     }
 
@@ -201,6 +197,70 @@ final class RuleCompiler {
             constraints.add(constraint);
         } else {
             problems.report(mark.name(), "the rule is repeated", "remove it");
+        }
+    }
+
+    /**
+     * Compiles the patterns of one schema, each distinct one once. A short pattern can have a large
+     * program, and nodes cache many schemas, so the patterns share one limit of size and one of
+     * work.
+     */
+    static final class Patterns {
+        private static final int LENGTH_MAX = 1_000;
+        private static final long INSTRUCTIONS_MAX = 20_000;
+
+        /** Steps of translation; {@code [A-Z]} takes about 1,400. */
+        private static final long WORK_MAX = 4_000_000;
+
+        private final Problems problems;
+        private final Map<String, RegularExpression> compiled = new HashMap<>();
+        private long instructions;
+        private long work;
+
+        Patterns(Problems problems) {
+            this.problems = problems;
+        }
+
+        /** The compiled pattern; empty if a problem has been reported. */
+        Optional<RegularExpression> compile(Token at, String text) {
+            if (text.length() > LENGTH_MAX) {
+                problems.report(at, "a pattern has at most %,d characters".formatted(LENGTH_MAX));
+            } else if (!isExhausted()) {
+                try {
+                    return Optional.of(compiled.computeIfAbsent(text, this::counted));
+                } catch (IllegalArgumentException e) {
+                    if (isExhausted()) {
+                        problems.report(
+                                at,
+                                "the patterns of the schema are too large together: "
+                                        + e.getMessage(),
+                                "use fewer distinct patterns, smaller counts or fewer Unicode classes");
+                    } else {
+                        problems.report(at, "the pattern is invalid: " + e.getMessage(), "");
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
+        private RegularExpression counted(String text) {
+            return RegularExpression.of(text, steps -> charge(0, steps), size -> charge(size, 0));
+        }
+
+        private void charge(long size, long steps) {
+            instructions += size;
+            work += steps;
+            if (isExhausted()) {
+                throw new IllegalArgumentException(
+                        work > WORK_MAX
+                                ? "they have too many character classes"
+                                : "they have more than %,d instructions"
+                                        .formatted(INSTRUCTIONS_MAX));
+            }
+        }
+
+        private boolean isExhausted() {
+            return instructions > INSTRUCTIONS_MAX || work > WORK_MAX;
         }
     }
 }
