@@ -51,12 +51,11 @@ final class NameCheck {
     private static RuntimeException unknown(
             String sentence, String kind, String name, Set<String> known, Position position) {
         String fix = SpellingSuggester.fix(name, known);
+        String message = sentence.formatted(kind, name) + (fix.isEmpty() ? "" : "; " + fix);
+        boolean looksMisspelt = fix.endsWith("?");
         return CypherError.UNKNOWN_NAME.at(
                 position,
-                sentence.formatted(kind, name)
-                        + (fix.isEmpty() ? "." : "; " + fix)
-                        + (fix.isEmpty() || fix.endsWith("?") ? "" : ".")
-                        + " To add it, use 'hedgerow schema apply'.");
+                looksMisspelt ? message : message + ". To add it, use 'hedgerow schema apply'.");
     }
 
     /** Checks a property of a node or relationship. */
