@@ -288,6 +288,12 @@ final class ConnectionTest {
             testServer.asked.set(0);
             rawConnection.send(many.toByteArray());
             testServer.awaitAsked(1);
+            // Nothing is held between two of the requests either, so only the disconnection marks
+            // the end.
+            for (int i = 0; i < 12_000 && testServer.port.connections() > 0; i++) {
+                testServer.environment.clock().sleep(Duration.ofMillis(5));
+            }
+            assertThat(testServer.port.connections()).isZero();
             awaitNothingHeld();
             assertThat(testServer.asked.get()).isBetween(1, 60);
         }

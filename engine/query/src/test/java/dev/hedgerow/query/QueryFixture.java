@@ -29,7 +29,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 /** A store with one graph of numbered marks, and the queries on it. */
 final class QueryFixture implements AutoCloseable {
     static final Queries.Settings SETTINGS =
-            new Queries.Settings(16 << 20, Optional.empty(), 32 << 20, 2, Duration.ofSeconds(1));
+            new Queries.Settings(16 << 20, Optional.empty(), 64 << 20, 2, Duration.ofSeconds(1));
 
     final TestClock clock = new TestClock();
     final Environment environment =
