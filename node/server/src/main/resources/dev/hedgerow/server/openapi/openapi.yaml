@@ -759,8 +759,8 @@ paths:
       tags: [cypher]
       operationId: cancelQuery
       description: |
-        Cancels a query. Its caller gets the problem `cancelled`. A query that changes a branch needs the right to write
-        to this branch.
+        Cancels a query. Its caller gets the problem `cancelled`. The query of another token needs the right
+        to administer.
       responses:
         "200": {description: The cancelled query, content: {application/json: {schema: {$ref: "#/components/schemas/RunningQuery"}}}}
         default: {$ref: "#/components/responses/problem"}

@@ -212,9 +212,9 @@ class AccessTest {
     }
 
     @Test
-    void cancellingAChangeOfCypherNeedsTheRightToMakeIt() throws Exception {
+    void writerCancelsOnlyItsOwnQuery() throws Exception {
         String reader = token(Map.of("name", "reader"));
-        String agent = token(Map.of("name", "agent", "right", "write", "branches", "agent/"));
+        String other = token(Map.of("name", "other", "right", "write"));
         String writer = token(Map.of("name", "writer", "right", "write"));
         String endless =
                 """
@@ -223,7 +223,9 @@ class AccessTest {
                 """;
         var body = Map.of("cypher", endless, "id", "change", "timeoutMs", 300_000);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var answer = threads.submit(() -> server.post("/v1/graphs/towns/query", body));
+            var answer =
+                    threads.submit(
+                            () -> server.ask(writer, "POST", "/v1/graphs/towns/query", body));
             String path = "/v1/queries/change";
             // the list shows that the query changes the graph only after it was planned
             while (!server.get("/v1/queries").body().contains("\"changes\"")) {
@@ -231,7 +233,7 @@ class AccessTest {
             }
 
             assertThat(server.ask(reader, "DELETE", path, null).code()).isEqualTo("forbidden");
-            assertThat(server.ask(agent, "DELETE", path, null).code()).isEqualTo("forbidden");
+            assertThat(server.ask(other, "DELETE", path, null).code()).isEqualTo("forbidden");
             assertThat(server.ask(writer, "DELETE", path, null).status()).isEqualTo(200);
             assertThat(answer.get().code()).isEqualTo("cancelled");
         }
