@@ -172,16 +172,15 @@ class ClusterTest {
     void K14_nodeThatLostItsVoteContinuesInATermInWhichItCannotHaveVoted() throws IOException {
         write(cluster.store(0), "row", 1);
         Path vote = cluster.log(1).resolve(cluster.group().toString()).resolve("current/raft-meta");
-        long term = 0;
         for (int i = 0; i < 2; i++) {
             cluster.close(1);
             Files.writeString(vote, "");
             cluster.open(1);
             write(cluster.store(0), "row", i);
             assertThat(number(cluster.store(1), "row")).isEqualTo(i);
-            assertThat(cluster.leader().status().term() - term)
-                    .isGreaterThanOrEqualTo(VoteFile.TERMS_SKIPPED);
-            term = cluster.leader().status().term();
+            // each skip counts from the term at the node's start, whatever elections have followed
+            assertThat(cluster.leader().status().term())
+                    .isGreaterThanOrEqualTo((i + 1) * VoteFile.TERMS_SKIPPED);
         }
     }
 
