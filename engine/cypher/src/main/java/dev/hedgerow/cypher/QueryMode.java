@@ -27,7 +27,7 @@ enum QueryMode {
     private static final Pattern WORD =
             Pattern.compile(
                     GAP
-                            + "(?<all>(?<mode>explain|profile)\\b|(?<cypher>cypher)\\b(?:\\s++(?<version>[0-9][\\w.]*+))?|(?<option>\\w++)\\s*+=\\s*+(?<value>\\w++))",
+                            + "(?<all>(?<mode>explain|profile)\\b|(?<cypher>cypher)\\b(?:\\s++(?<version>[0-9][\\w.]*+))?|(?<option>\\w{1,32}+)\\s*+=\\s*+(?<value>\\w++))",
                     Pattern.CASE_INSENSITIVE);
 
     /** Options that choose among Neo4j's planners and runtimes. None of them changes a result. */
