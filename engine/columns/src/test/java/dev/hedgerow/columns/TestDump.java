@@ -1,9 +1,9 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.GraphData.NodeCursor;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +14,7 @@ final class TestDump {
 
     static List<String> of(GraphData graph) {
         var lines = new TreeSet<String>();
-        NodeCursor scan = graph.nodes(_ -> true).scan();
+        Cursor scan = graph.nodes(_ -> true).scan();
         var nodes = new long[100];
         for (int count = scan.next(nodes); count > 0; count = scan.next(nodes)) {
             for (int i = 0; i < count; i++) {

@@ -62,51 +62,16 @@ public interface GraphData {
         return Optional.empty();
     }
 
-    /** Some nodes. Thread-safe; the cursors are not. */
-    interface NodeSet {
-        boolean contains(long node);
-
-        /** About how many nodes there are; the planner compares such numbers. */
-        long size();
-
-        NodeCursor scan();
-
-        /**
-         * A way to find nodes by values that is cheaper than a scan.
-         *
-         * @param properties those with a known value
-         * @return null when no index covers any of them
-         */
-        default @Nullable NodeLookup lookup(Set<String> properties) {
-            return null;
+    /** Some nodes. */
+    interface NodeSet extends EntitySet {
+        /** Whether these properties include a key: it is never null, and no two nodes share it. */
+        default boolean isKey(Set<String> properties) {
+            return false;
         }
     }
 
-    /** Reads nodes one page after the other. */
-    interface NodeCursor {
-        /** Fills the array from its begin; 0 at the end. */
-        int next(long[] nodes);
-    }
-
-    /** Finds nodes by values. Thread-safe. */
-    interface NodeLookup {
-        /** The properties whose values {@link #find} needs. */
-        Set<String> properties();
-
-        /** About how many nodes one call finds. */
-        double expected();
-
-        /**
-         * Nodes that may have the values; the caller compares them. A value that the property
-         * cannot have finds nothing.
-         */
-        long[] find(Map<String, Object> values);
-    }
-
-    /** Some relationships. Thread-safe; the cursors are not. */
-    interface RelationshipSet {
-        boolean contains(long relationship);
-
+    /** Some relationships. */
+    interface RelationshipSet extends EntitySet {
         /** How many relationships lead from a node to the same node. */
         default long loops(long node) {
             var relationships = new long[ValueVector.CAPACITY];
@@ -124,8 +89,10 @@ public interface GraphData {
             return loops;
         }
 
-        /** About how many relationships there are. */
-        long size();
+        /** About how many relationships lead from some nodes to others. */
+        default long size(NodeSet sources, NodeSet targets) {
+            return size();
+        }
 
         /**
          * Whether the nodes at the other end always belong to some nodes, so that this need not be
@@ -171,6 +138,11 @@ public interface GraphData {
 
         /** How many relationships the node has; {@link #open} need not be called. */
         long degree(long node);
+
+        /** About the {@link #degree}, to choose between plans. It is not part of a read set. */
+        default long estimatedDegree(long node) {
+            return degree(node);
+        }
     }
 
     /** Reads one property. Thread-safe. */
@@ -198,6 +170,16 @@ public interface GraphData {
          */
         default @Nullable TextCodes codes(long[] entities, int count, int[] into) {
             return null;
+        }
+
+        /**
+         * Finds the entities whose value is a matching string.
+         *
+         * @param rows gets their indexes in ascending order
+         * @return how many there are; -1 if the caller has to compare the values
+         */
+        default int select(long[] entities, int count, TextMatch match, int[] rows) {
+            return -1;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class MemoryGraph implements GraphData, GraphWriter {
             }
 
             @Override
-            public NodeCursor scan() {
+            public Cursor scan() {
                 var matching =
                         nodes.entrySet().stream()
                                 .filter(each -> labels.test(each.getValue().labels))
@@ -91,6 +92,15 @@ public final class MemoryGraph implements GraphData, GraphWriter {
             @Override
             public long size() {
                 return relationships.size();
+            }
+
+            @Override
+            public Cursor scan() {
+                return Cursor.of(
+                        relationships.keySet().stream()
+                                .filter(this::contains)
+                                .mapToLong(each -> each)
+                                .toArray());
             }
 
             @Override

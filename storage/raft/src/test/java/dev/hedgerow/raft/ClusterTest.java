@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.Task;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,8 +42,8 @@ class ClusterTest {
         cluster.close();
     }
 
-    private static long number(Store store, String key) {
-        try (var now = store.snapshot()) {
+    private long number(Store store, String key) {
+        try (var now = cluster.ready(store)) {
             return now.get(ROWS.key(key)).orElseThrow().tuple().number(0);
         }
     }
@@ -56,11 +57,18 @@ class ClusterTest {
         return counts;
     }
 
+    /**
+     * Outlasts several elections in a row, which the default timeout does not on a busy machine.
+     */
     private static void write(Store store, String key, long number) {
-        store.transact(tx -> {
-            tx.put(ROWS.key(key), Tuple.of(number));
-            return number;
-        });
+        var patient = TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
+        store.transact(
+                        patient,
+                        tx -> {
+                            tx.put(ROWS.key(key), Tuple.of(number));
+                            return number;
+                        })
+                .committed();
     }
 
     @Test

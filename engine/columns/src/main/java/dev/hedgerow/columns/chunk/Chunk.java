@@ -19,6 +19,13 @@ public abstract sealed class Chunk
     static final int HEADER = 48;
 
     private final long @Nullable [] nulls;
+    private @Nullable Zone zone;
+
+    /**
+     * The rows with the least and the greatest value (Moerkotte, "Small Materialized Aggregates",
+     * VLDB 1998); both are -1 if all values are null.
+     */
+    public record Zone(int least, int greatest) {}
 
     /**
      * @param nulls a bit for each row without a value; null when all rows have one
@@ -47,6 +54,16 @@ public abstract sealed class Chunk
     }
 
     abstract Object value(int row);
+
+    /** The zone map of the chunk, if a scan has computed it. */
+    public final @Nullable Zone zone() {
+        return zone;
+    }
+
+    /** Keeps the zone map. Threads may race, because they compute the same. */
+    public final void keep(Zone computed) {
+        zone = computed;
+    }
 
     /** Approximate bytes in memory, without shared dictionaries. */
     public final long bytes() {

@@ -106,6 +106,11 @@ public final class Dictionary implements TextCodes {
         return text;
     }
 
+    /** The text of a code, which the caller must not change. */
+    public byte[] utf8(int code) {
+        return words.utf8[code];
+    }
+
     public long bytes() {
         return bytes + 4L * places.length;
     }

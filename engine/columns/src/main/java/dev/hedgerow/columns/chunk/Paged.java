@@ -40,6 +40,14 @@ public final class Paged<T> {
         return entry instanceof StoredChunk<?> stored ? stored.get() : entry;
     }
 
+    /** Whether another list has the same object at an index. It reads no file. */
+    public boolean shares(Paged<T> other, int index) {
+        return index < size
+                && index < other.size
+                && pages[index >>> SHIFT][index & MASK]
+                        == other.pages[index >>> SHIFT][index & MASK];
+    }
+
     /** Starts a changed copy. */
     public Editor<T> edit() {
         return new Editor<>(this);

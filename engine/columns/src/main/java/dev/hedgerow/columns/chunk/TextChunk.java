@@ -15,7 +15,8 @@ public final class TextChunk extends Chunk {
         this.ends = ends;
     }
 
-    byte[] utf8() {
+    /** The bytes of all rows, which the caller must not change. */
+    public byte[] utf8() {
         return utf8;
     }
 
@@ -28,7 +29,13 @@ public final class TextChunk extends Chunk {
         return ends.length;
     }
 
-    private int from(int row) {
+    /** Where the text of a row ends in {@link #utf8}. */
+    public int to(int row) {
+        return ends[row];
+    }
+
+    /** Where the text of a row begins in {@link #utf8}. */
+    public int from(int row) {
         return row == 0 ? 0 : ends[row - 1];
     }
 

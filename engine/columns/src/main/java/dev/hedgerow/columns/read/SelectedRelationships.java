@@ -12,18 +12,17 @@ import dev.hedgerow.schema.NodeType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The relationships of some types.
- *
- * @param selected whether the type at each place of the tables belongs to it
- */
-record SelectedRelationships(GraphTables tables, boolean[] selected, Loops loops)
-        implements RelationshipSet {
+/** The relationships of some types. */
+final class SelectedRelationships extends SelectedEntities implements RelationshipSet {
     private static final Source[] NO_SOURCES = {};
 
-    @Override
-    public boolean contains(long relationship) {
-        return selected[TablesGraph.place(relationship)];
+    private final GraphTables tables;
+    private final Loops loops;
+
+    SelectedRelationships(GraphTables tables, boolean[] selected, Loops loops) {
+        super(tables.edges(), selected);
+        this.tables = tables;
+        this.loops = loops;
     }
 
     @Override
@@ -36,10 +35,15 @@ record SelectedRelationships(GraphTables tables, boolean[] selected, Loops loops
     }
 
     @Override
-    public long size() {
+    public long size(NodeSet sources, NodeSet targets) {
         long size = 0;
         for (int i = 0; i < selected.length; i++) {
-            size += selected[i] ? tables.edges().get(i).rows().count() : 0;
+            EdgeTable table = tables.edges().get(i);
+            if (selected[i]
+                    && has(sources, table.type().from())
+                    && has(targets, table.type().to())) {
+                size += table.rows().count();
+            }
         }
         return size;
     }

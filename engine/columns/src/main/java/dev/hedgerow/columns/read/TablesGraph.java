@@ -7,6 +7,7 @@ import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.TextCodes;
+import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -148,6 +149,12 @@ public final class TablesGraph implements GraphData {
         public @Nullable TextCodes codes(long[] entities, int count, int[] into) {
             Column column = column(entities, count);
             return column == null ? null : column.codes(entities, count, into);
+        }
+
+        @Override
+        public int select(long[] entities, int count, TextMatch match, int[] rows) {
+            Column column = column(entities, count);
+            return column == null ? -1 : column.select(entities, count, match, rows);
         }
     }
 

@@ -9,10 +9,11 @@ import dev.hedgerow.columns.chunk.DoubleChunk;
 import dev.hedgerow.columns.chunk.IntChunk;
 import dev.hedgerow.columns.chunk.LongChunk;
 import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.columns.chunk.TextChunk;
 import dev.hedgerow.cypher.TextCodes;
+import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.ValueType;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +28,14 @@ public final class Column {
     private final Dictionary dictionary;
     private final Paged<Chunk> chunks;
 
+    private final ColumnIndex index;
+
     public Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks) {
+        this(type, dictionary, chunks, new ColumnIndex());
+    }
+
+    private Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks, ColumnIndex index) {
+        this.index = index;
         this.type = type;
         this.dictionary = dictionary;
         this.chunks = chunks;
@@ -42,12 +50,29 @@ public final class Column {
         return type.isInteger() || type.form() == ChunkBuilder.Form.REAL;
     }
 
-    private Chunk chunk(int row) {
+    /** The sorted index of this version, which its first user builds. */
+    public ColumnIndex index() {
+        return index;
+    }
+
+    /** The number of rows, with the deleted ones. */
+    public int rows() {
+        int last = (chunks.size() - 1) << Chunk.SHIFT;
+        return last < 0 ? 0 : last + chunk(last).rows();
+    }
+
+    /** Whether another version has the same chunk for a row. */
+    public boolean shares(Column other, int row) {
+        return chunks.shares(other.chunks, row >>> Chunk.SHIFT);
+    }
+
+    /** The chunk that has a row. */
+    public Chunk chunk(int row) {
         return Objects.requireNonNull(chunks.get(row >>> Chunk.SHIFT));
     }
 
     /** The value in the form of storage, or null. */
-    @Nullable Object stored(int row) {
+    public @Nullable Object stored(int row) {
         return chunk(row).get(row & Chunk.MASK);
     }
 
@@ -84,7 +109,7 @@ public final class Column {
     boolean matches(int row, byte[] utf8, int from, int to) {
         Chunk chunk = chunk(row);
         int place = row & Chunk.MASK;
-        return chunk instanceof dev.hedgerow.columns.chunk.TextChunk texts
+        return chunk instanceof TextChunk texts
                 ? texts.matches(place, utf8, from, to)
                 : new String(utf8, from, to - from, java.nio.charset.StandardCharsets.UTF_8)
                         .equals(chunk.get(place));
@@ -174,8 +199,7 @@ public final class Column {
      * @return null when a value has no code
      */
     public @Nullable TextCodes codes(long[] entities, int count, int[] into) {
-        if (type.type() != ValueType.Scalar.STRING
-                && !(type.type() instanceof ValueType.Enumeration)) {
+        if (!type.isText()) {
             return null;
         }
         for (int i = 0; i < count; i++) {
@@ -190,6 +214,42 @@ public final class Column {
             }
         }
         return dictionary;
+    }
+
+    /** Implements {@link dev.hedgerow.cypher.GraphData.PropertyReader#select}. */
+    public int select(long[] entities, int count, TextMatch match, int[] rows) {
+        if (!type.isText()) {
+            return -1;
+        }
+        int found = 0;
+        Chunk chunk = null;
+        int number = -1;
+        for (int i = 0; i < count; i++) {
+            int row = (int) entities[i];
+            if (entities[i] < 0) {
+                continue;
+            }
+            if (chunk == null || row >>> Chunk.SHIFT != number) {
+                number = row >>> Chunk.SHIFT;
+                chunk = chunk(row);
+            }
+            int place = row & Chunk.MASK;
+            if (chunk.isNull(place)) {
+                continue;
+            }
+            TextChunk texts = chunk instanceof TextChunk plain ? plain : null;
+            byte[] utf8 =
+                    texts == null ? dictionary.utf8(((CodeChunk) chunk).code(place)) : texts.utf8();
+            int from = texts == null ? 0 : texts.from(place);
+            int to = texts == null ? utf8.length : texts.to(place);
+            if (to - from > TextMatch.VALUE_MAX) {
+                return -1;
+            }
+            if (match.test(utf8, from, to)) {
+                rows[found++] = i;
+            }
+        }
+        return found;
     }
 
     /**
@@ -210,7 +270,7 @@ public final class Column {
             edited.set(number, changed(old, inChunk));
             inChunk.clear();
         }
-        return new Column(type, dictionary, edited.build());
+        return new Column(type, dictionary, edited.build(), index.derived());
     }
 
     private Chunk changed(@Nullable Chunk old, Map<Integer, @Nullable Object> changes) {
@@ -237,11 +297,12 @@ public final class Column {
     }
 
     Column in(ChunkFile file) {
-        return new Column(type, dictionary, chunks.in(file, type.format(dictionary)));
+        return new Column(
+                type, dictionary, chunks.in(file, type.format(dictionary)), index.derived());
     }
 
     Column inMemory() {
-        return new Column(type, dictionary, chunks.inMemory());
+        return new Column(type, dictionary, chunks.inMemory(), index.derived());
     }
 
     Dictionary dictionary() {

@@ -57,6 +57,13 @@ public record ColumnType(ValueType type) {
                 || type == ValueType.Scalar.U32;
     }
 
+    /** Whether queries see the texts of the chunks as they are. */
+    boolean isText() {
+        return type == ValueType.Scalar.STRING
+                || type == ValueType.Scalar.UUID
+                || type instanceof ValueType.Enumeration;
+    }
+
     /** Whether a key of this type can be hashed without an object for it. */
     boolean isSimpleKey() {
         return isInteger()

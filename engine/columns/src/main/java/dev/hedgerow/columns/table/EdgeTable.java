@@ -27,12 +27,13 @@ public record EdgeTable(
         Paged<int[]> sources,
         Paged<int[]> targets,
         Adjacency outgoing,
-        Adjacency incoming) {
+        Adjacency incoming)
+        implements EntityTable {
     public EdgeTable {
         columns = List.copyOf(columns);
     }
 
-    /** The column of a property, or null. */
+    @Override
     public @Nullable Column column(String name) {
         return NodeTable.column(type.properties(), columns, name);
     }

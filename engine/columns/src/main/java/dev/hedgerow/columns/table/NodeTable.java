@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param ids generated ids; null for a type with a key
  */
 public record NodeTable(
-        NodeType type, Rows rows, List<Column> columns, @Nullable Column ids, KeyIndex index) {
+        NodeType type, Rows rows, List<Column> columns, @Nullable Column ids, KeyIndex index)
+        implements EntityTable {
     public NodeTable {
         columns = List.copyOf(columns);
     }
 
-    /** The column of a property, or null. */
+    @Override
     public @Nullable Column column(String name) {
         return column(type.properties(), columns, name);
     }

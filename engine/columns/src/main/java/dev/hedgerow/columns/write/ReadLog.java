@@ -47,6 +47,11 @@ final class ReadLog {
         types.add(base.nodes().get(type).type().name());
     }
 
+    /** All relationships of a type, by the place of the type. */
+    void addRelationships(int type) {
+        types.add(base.edges().get(type).type().name());
+    }
+
     void addNode(long number) {
         add(nodes, number, base.nodes().get(TablesGraph.place(number)).rows().size());
     }

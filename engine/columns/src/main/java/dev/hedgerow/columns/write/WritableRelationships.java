@@ -6,6 +6,9 @@ import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
+import dev.hedgerow.cypher.ValueRange;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,33 @@ final class WritableRelationships implements RelationshipSet {
     @Override
     public long size() {
         return graph.data().relationships(types).size();
+    }
+
+    @Override
+    public Cursor scan() {
+        return readAll().scan();
+    }
+
+    @Override
+    public Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+        return readAll().seek(ranges, checkpoint);
+    }
+
+    @Override
+    public Cursor ordered(
+            String property, ValueRange range, boolean descending, Runnable checkpoint) {
+        return readAll().ordered(property, range, descending, checkpoint);
+    }
+
+    /** The relationships with all pending changes; their types join the read set. */
+    private RelationshipSet readAll() {
+        List<EdgeTable> tables = graph.tables().edges();
+        for (int i = 0; i < tables.size(); i++) {
+            if (types.test(Set.of(tables.get(i).type().name()))) {
+                graph.reads().addRelationships(i);
+            }
+        }
+        return graph.apply().relationships(types);
     }
 
     @Override
@@ -89,6 +119,11 @@ final class WritableRelationships implements RelationshipSet {
         @Override
         public long degree(long node) {
             prepare(node);
+            return cursor.degree(node);
+        }
+
+        @Override
+        public long estimatedDegree(long node) {
             return cursor.degree(node);
         }
     }

@@ -3,9 +3,9 @@ package dev.hedgerow.columns.reference;
 import dev.hedgerow.columns.reference.ReferenceGraph.Node;
 import dev.hedgerow.columns.reference.ReferenceGraph.Relationship;
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.GraphData.NodeCursor;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
@@ -35,7 +35,7 @@ public final class ReferenceEngine {
     private static ReferenceGraph copy(GraphData from) {
         var numbers = new HashMap<Long, Integer>();
         var nodes = new ArrayList<Node>();
-        NodeCursor scan = from.nodes(_ -> true).scan();
+        Cursor scan = from.nodes(_ -> true).scan();
         var found = new long[100];
         for (int count = scan.next(found); count > 0; count = scan.next(found)) {
             for (int i = 0; i < count; i++) {

@@ -13,13 +13,15 @@ record NamedGraph(GraphData stored, ScenarioSchema schema, GraphVocabulary vocab
         implements GraphData {
     @Override
     public NodeSet nodes(Predicate<Set<String>> labels) {
-        return stored.nodes(each -> labels.test(schema.labels(each)));
+        return new NamedSet(stored.nodes(each -> labels.test(schema.labels(each))), schema);
     }
 
     @Override
     public RelationshipSet relationships(Predicate<Set<String>> types) {
-        return stored.relationships(
-                each -> types.test(Set.of(schema.relationshipType(each.iterator().next()))));
+        return new NamedSet(
+                stored.relationships(each ->
+                        types.test(Set.of(schema.relationshipType(each.iterator().next())))),
+                schema);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.hedgerow.columns.tck;
 
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.GraphData.NodeCursor;
 import dev.hedgerow.cypher.GraphVocabulary;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -44,7 +44,7 @@ final class ScenarioSchema {
 
     /** Adds what a graph contains. */
     void add(GraphData graph) {
-        NodeCursor scan = graph.nodes(_ -> true).scan();
+        Cursor scan = graph.nodes(_ -> true).scan();
         NeighbourCursor neighbours = graph.relationships(_ -> true).neighbours(Direction.OUTGOING);
         var found = new long[100];
         for (int count = scan.next(found); count > 0; count = scan.next(found)) {

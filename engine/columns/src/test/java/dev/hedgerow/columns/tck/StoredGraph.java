@@ -5,9 +5,9 @@ import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.GraphData.NodeCursor;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.MemoryGraph;
@@ -98,7 +98,7 @@ final class StoredGraph implements ScenarioGraph {
     private static void copy(GraphData from, GraphData to) {
         GraphWriter writer = to.writer().orElseThrow();
         var numbers = new HashMap<Long, Long>();
-        NodeCursor scan = from.nodes(_ -> true).scan();
+        Cursor scan = from.nodes(_ -> true).scan();
         var found = new long[100];
         for (int count = scan.next(found); count > 0; count = scan.next(found)) {
             for (int i = 0; i < count; i++) {

@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.operator;
 
-import dev.hedgerow.cypher.GraphData.NodeCursor;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
@@ -43,7 +43,7 @@ public record NodeScan(Slot node, @Nullable LabelExpression labels) implements S
         private Batch out;
         private final NodeSet nodes;
         private @Nullable Batch in;
-        private @Nullable NodeCursor cursor;
+        private @Nullable Cursor cursor;
         private int row;
 
         Scan(NodeScan step, Operator input, SlotSet carried, Execution execution) {

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.operator;
 
-import dev.hedgerow.cypher.GraphData.NodeLookup;
 import dev.hedgerow.cypher.GraphData.NodeSet;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
@@ -47,29 +47,21 @@ public record NodeSeek(
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
         NodeSet nodes = execution.graph().nodes(Labels.predicate(labels));
-        NodeLookup lookup = nodes.lookup(values.keySet());
-        return lookup == null
-                ? new NodeScan(node, labels).operator(input, carried, execution)
-                : new Seek(this, lookup, input, carried, execution);
+        return new Seek(this, nodes, input, carried, execution);
     }
 
     private static final class Seek extends RowOperator {
         private static final long[] NOTHING = {};
 
         private final NodeSeek step;
-        private final NodeLookup lookup;
+        private final NodeSet lookup;
         private final SlotSet carried;
         private Batch out;
-        private final Map<String, Object> wanted = new HashMap<>();
+        private final Map<String, ValueRange> wanted = new HashMap<>();
         private long[] found = NOTHING;
         private int used;
 
-        Seek(
-                NodeSeek step,
-                NodeLookup lookup,
-                Operator input,
-                SlotSet carried,
-                Execution execution) {
+        Seek(NodeSeek step, NodeSet lookup, Operator input, SlotSet carried, Execution execution) {
             super(input, execution);
             this.step = step;
             this.lookup = lookup;
@@ -116,7 +108,7 @@ public record NodeSeek(
 
         private long[] find(Batch batch) {
             wanted.clear();
-            for (String name : lookup.properties()) {
+            for (String name : step.values().keySet()) {
                 CompiledExpression expression = step.values().get(name);
                 Object value =
                         expression == null
@@ -125,9 +117,17 @@ public record NodeSeek(
                 if (value == null) {
                     return NOTHING;
                 }
-                wanted.put(name, value);
+                wanted.put(name, ValueRange.point(value));
             }
-            return lookup.find(wanted);
+            var all = java.util.stream.LongStream.builder();
+            var page = new long[8];
+            var cursor = lookup.seek(wanted, execution.budget()::check);
+            for (int count = cursor.next(page); count > 0; count = cursor.next(page)) {
+                for (int i = 0; i < count; i++) {
+                    all.add(page[i]);
+                }
+            }
+            return all.build().toArray();
         }
     }
 }

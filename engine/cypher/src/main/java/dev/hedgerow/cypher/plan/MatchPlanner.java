@@ -2,7 +2,6 @@ package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
-import dev.hedgerow.cypher.GraphData.NodeLookup;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
@@ -267,10 +266,10 @@ final class MatchPlanner {
         }
         LabelExpression labels = graph.nodes().get(best);
         Map<String, Expression> values = conditions.values(best, this::isKnown);
-        NodeLookup lookup = nodes(best).lookup(values.keySet());
+
         var compiled = new TreeMap<String, CompiledExpression>();
-        if (lookup != null) {
-            for (String property : lookup.properties()) {
+        if (values.keySet().stream().anyMatch(nodes(best)::isIndexed)) {
+            for (String property : values.keySet()) {
                 Expression value = values.get(property);
                 if (value != null) {
                     compiled.put(property, expressions.compile(value, scope));
@@ -292,8 +291,9 @@ final class MatchPlanner {
     private double candidates(String name) {
         context.budget().step(16);
         NodeSet nodes = nodes(name);
-        NodeLookup lookup = nodes.lookup(conditions.values(name, this::isKnown).keySet());
-        return lookup == null ? nodes.size() : Math.min(lookup.expected(), (double) nodes.size());
+        return conditions.values(name, this::isKnown).keySet().stream().anyMatch(nodes::isIndexed)
+                ? Math.min(1, nodes.size())
+                : nodes.size();
     }
 
     private void follow(Link link) {

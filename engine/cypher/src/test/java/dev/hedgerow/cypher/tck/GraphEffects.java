@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher.tck;
 
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.GraphData.NodeCursor;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class GraphEffects {
     }
 
     private void read(GraphData graph) {
-        NodeCursor scan = graph.nodes(_ -> true).scan();
+        Cursor scan = graph.nodes(_ -> true).scan();
         NeighbourCursor neighbours = graph.relationships(_ -> true).neighbours(Direction.OUTGOING);
         var found = new long[100];
         for (int count = scan.next(found); count > 0; count = scan.next(found)) {

@@ -1,0 +1,168 @@
+package dev.hedgerow.columns.read;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.EntityTable;
+import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.SortedRows;
+import dev.hedgerow.cypher.EntitySet.Cursor;
+import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.Property;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The access paths of one table: key, sorted indexes, and a scan with zone maps.
+ *
+ * @param base is added to each row to get the number of its entity
+ */
+record TableAccess(EntityTable table, long base) {
+    /** A row from an index costs about as much as so many rows of a scan. */
+    private static final int SCANNED_PER_INDEXED = 4;
+
+    /** Each property of the key, of an {@code @index} and of a {@code @unique} has an index. */
+    boolean isIndexed(String name) {
+        Property property = table.type().property(name).orElse(null);
+        if (property == null) {
+            return false;
+        }
+        for (Constraint each : table.type().constraints()) {
+            boolean indexes = each instanceof Constraint.Index || each instanceof Constraint.Unique;
+            if (indexes && each.properties().contains(property.number())) {
+                return true;
+            }
+        }
+        return table.type().key().contains(property);
+    }
+
+    Cursor scan() {
+        return scan(List.of(), () -> {});
+    }
+
+    /** Chooses the narrowest index by the exact number of its entries in the range. */
+    Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+        if (table instanceof NodeTable nodes && KeyValues.isComplete(nodes.type().key(), ranges)) {
+            List<Object> key = KeyValues.of(nodes.type().key(), ranges);
+            int row = key.isEmpty() ? -1 : nodes.find(key);
+            return row < 0 ? Cursor.EMPTY : Cursor.of(base | row);
+        }
+        var bounds = new ArrayList<Bound>();
+        SortedRows.Span best = null;
+        for (Map.Entry<String, ValueRange> each : ranges.entrySet()) {
+            Column column = table.column(each.getKey());
+            if (column == null) {
+                return Cursor.EMPTY;
+            }
+            bounds.add(new Bound(column, each.getValue()));
+            SortedRows index =
+                    isIndexed(each.getKey())
+                            ? column.index().rows(column, false, checkpoint)
+                            : null;
+            SortedRows.Span span = index == null ? null : index.span(each.getValue());
+            best = span != null && (best == null || span.size() < best.size()) ? span : best;
+        }
+        return best != null
+                        && best.size()
+                                <= Math.max(Chunk.ROWS, table.rows().size() / SCANNED_PER_INDEXED)
+                ? read(best, false)
+                : scan(bounds, checkpoint);
+    }
+
+    Cursor ordered(String property, ValueRange range, boolean descending, Runnable checkpoint) {
+        Column column = Objects.requireNonNull(table.column(property));
+        SortedRows index = Objects.requireNonNull(column.index().rows(column, true, checkpoint));
+        return read(index.span(range), descending);
+    }
+
+    private Cursor read(SortedRows.Span span, boolean descending) {
+        return new Cursor() {
+            private int used;
+
+            @Override
+            public int next(long[] entities) {
+                int count = 0;
+                for (; used < span.size() && count < entities.length; used++) {
+                    int row =
+                            span.index()
+                                    .row(descending ? span.to() - 1 - used : span.from() + used);
+                    if (table.rows().exists(row)) {
+                        entities[count++] = base | row;
+                    }
+                }
+                return count;
+            }
+        };
+    }
+
+    private Cursor scan(List<Bound> bounds, Runnable checkpoint) {
+        return new Cursor() {
+            private int row;
+
+            @Override
+            public int next(long[] entities) {
+                int size = table.rows().size();
+                int count = 0;
+                while (row < size && count < entities.length) {
+                    int end = Math.min(size, (row | Chunk.MASK) + 1);
+                    if ((row & Chunk.MASK) == 0 && excludes(bounds, row)) {
+                        checkpoint.run();
+                        row = end;
+                    }
+                    for (; row < end && count < entities.length; row++) {
+                        if (table.rows().exists(row)) {
+                            entities[count++] = base | row;
+                        }
+                    }
+                }
+                return count;
+            }
+        };
+    }
+
+    private static boolean excludes(List<Bound> bounds, int first) {
+        for (Bound bound : bounds) {
+            if (bound.excludes(first)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A range of a column, without null. */
+    private record Bound(Column column, ValueRange range) {
+        /** Whether the zone map shows that no row of a chunk is in the range. */
+        boolean excludes(int first) {
+            Chunk chunk = column.chunk(first);
+            Chunk.Zone zone = chunk.zone();
+            if (zone == null) {
+                zone = zone(first, chunk.rows());
+                chunk.keep(zone);
+            }
+            return zone.least() < 0
+                    || range.endsBefore(column.get(first + zone.least()))
+                    || range.startsAfter(column.get(first + zone.greatest()));
+        }
+
+        private Chunk.Zone zone(int first, int rows) {
+            int least = -1;
+            int greatest = -1;
+            Object low = null;
+            Object high = null;
+            for (int place = 0; place < rows; place++) {
+                Object value = column.get(first + place);
+                if (value != null && (least < 0 || ValueRange.order(value, low) < 0)) {
+                    least = place;
+                    low = value;
+                }
+                if (value != null && (greatest < 0 || ValueRange.order(value, high) > 0)) {
+                    greatest = place;
+                    high = value;
+                }
+            }
+            return new Chunk.Zone(least, greatest);
+        }
+    }
+}

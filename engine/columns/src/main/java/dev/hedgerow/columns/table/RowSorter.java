@@ -1,0 +1,182 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
+import dev.hedgerow.columns.chunk.CodeChunk;
+import dev.hedgerow.columns.chunk.DoubleChunk;
+import dev.hedgerow.columns.chunk.TextChunk;
+import dev.hedgerow.cypher.ValueRange;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts the rows of a column for {@link SortedRows}, by radix sort on normalized keys of 8 bytes
+ * (Graefe, "Implementing Sorting in Database Systems", 2006). Strings whose keys tie are sorted
+ * again by their next bytes. It needs 24 bytes for a row while it runs.
+ */
+final class RowSorter {
+    private static final int INSERTION_MAX = 48;
+
+    /** Bytes of a string in a key. The last byte of the key says how many the string had left. */
+    private static final int PREFIX = 7;
+
+    private final Column column;
+    private final Runnable checkpoint;
+    private final int[] rows;
+    private final long[] keys;
+    private final int[] movedRows;
+    private final long[] movedKeys;
+    private int steps;
+
+    /** Positions whose strings are equal before an offset. */
+    private record Run(int from, int to, int offset) {}
+
+    private RowSorter(Column column, Runnable checkpoint) {
+        this.column = column;
+        this.checkpoint = checkpoint;
+        this.rows = new int[column.rows()];
+        this.keys = new long[rows.length];
+        this.movedRows = new int[rows.length];
+        this.movedKeys = new long[rows.length];
+    }
+
+    static int[] sorted(Column column, Runnable checkpoint) {
+        return new RowSorter(column, checkpoint).sort();
+    }
+
+    private void step() {
+        if ((++steps & 0xFFF) == 0) {
+            checkpoint.run();
+        }
+    }
+
+    private int[] sort() {
+        int values = 0;
+        int nulls = 0;
+        for (int row = 0; row < rows.length; row++) {
+            step();
+            if (column.chunk(row).isNull(row & Chunk.MASK)) {
+                movedRows[nulls++] = row;
+            } else {
+                rows[values++] = row;
+            }
+        }
+        System.arraycopy(movedRows, 0, rows, values, nulls);
+        Form form = column.type().form();
+        if (form == Form.NUMBER || form == Form.REAL || column.type().isText()) {
+            Deque<Run> runs = new ArrayDeque<>();
+            runs.push(new Run(0, values, 0));
+            while (!runs.isEmpty()) {
+                sort(runs.pop(), runs);
+            }
+        } else {
+            sortObjects(values);
+        }
+        return rows;
+    }
+
+    private void sortObjects(int count) {
+        record Entry(@Nullable Object value, int row) {}
+        var entries = new ArrayList<Entry>(count);
+        for (int i = 0; i < count; i++) {
+            step();
+            entries.add(new Entry(column.get(rows[i]), rows[i]));
+        }
+        entries.sort((left, right) -> {
+            step();
+            return ValueRange.order(left.value(), right.value());
+        });
+        for (int i = 0; i < count; i++) {
+            rows[i] = entries.get(i).row();
+        }
+    }
+
+    private void sort(Run run, Deque<Run> ties) {
+        long differing = 0;
+        for (int i = run.from(); i < run.to(); i++) {
+            step();
+            keys[i] = key(rows[i], run.offset());
+            differing |= keys[i] ^ keys[run.from()];
+        }
+        if (run.to() - run.from() <= INSERTION_MAX) {
+            insertionSort(run);
+        } else {
+            for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
+                if ((differing >>> shift & 0xFF) != 0) {
+                    distribute(run, shift);
+                }
+            }
+        }
+        for (int from = run.from(), to = from;
+                column.type().isText() && from < run.to();
+                from = to) {
+            while (to < run.to() && keys[to] == keys[from]) {
+                to++;
+            }
+            if (to - from > 1 && (keys[from] & 0xFF) > PREFIX) {
+                ties.push(new Run(from, to, run.offset() + PREFIX));
+            }
+        }
+    }
+
+    /** A number whose unsigned order is that of the values. */
+    private long key(int row, int offset) {
+        int place = row & Chunk.MASK;
+        return switch (column.chunk(row)) {
+            case TextChunk texts -> key(texts.utf8(), texts.from(place) + offset, texts.to(place));
+            case CodeChunk codes -> {
+                byte[] utf8 = codes.dictionary().utf8(codes.code(place));
+                yield key(utf8, offset, utf8.length);
+            }
+            case DoubleChunk floats -> {
+                // the addition turns -0.0 into 0.0
+                long bits = Double.doubleToLongBits(floats.number(place) + 0.0);
+                yield bits < 0 ? ~bits : bits ^ Long.MIN_VALUE;
+            }
+            default -> column.number(row) ^ Long.MIN_VALUE;
+        };
+    }
+
+    private static long key(byte[] utf8, int from, int to) {
+        long key = 0;
+        for (int i = from; i < from + PREFIX; i++) {
+            key = key << Byte.SIZE | (i < to ? utf8[i] & 0xFF : 0);
+        }
+        return key << Byte.SIZE | Math.min(to - from, PREFIX + 1);
+    }
+
+    private void insertionSort(Run run) {
+        for (int i = run.from() + 1; i < run.to(); i++) {
+            long key = keys[i];
+            int row = rows[i];
+            int at = i;
+            for (; at > run.from() && Long.compareUnsigned(keys[at - 1], key) > 0; at--) {
+                keys[at] = keys[at - 1];
+                rows[at] = rows[at - 1];
+            }
+            keys[at] = key;
+            rows[at] = row;
+        }
+    }
+
+    /** One stable pass of counting sort, by one byte of the keys. */
+    private void distribute(Run run, int shift) {
+        var next = new int[257];
+        for (int i = run.from(); i < run.to(); i++) {
+            next[(int) (keys[i] >>> shift & 0xFF) + 1]++;
+        }
+        for (int digit = 1; digit < next.length; digit++) {
+            next[digit] += next[digit - 1];
+        }
+        for (int i = run.from(); i < run.to(); i++) {
+            step();
+            int at = next[(int) (keys[i] >>> shift & 0xFF)]++;
+            movedKeys[at] = keys[i];
+            movedRows[at] = rows[i];
+        }
+        System.arraycopy(movedKeys, 0, keys, run.from(), run.to() - run.from());
+        System.arraycopy(movedRows, 0, rows, run.from(), run.to() - run.from());
+    }
+}
