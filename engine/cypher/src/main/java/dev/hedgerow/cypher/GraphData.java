@@ -104,6 +104,11 @@ public interface GraphData {
 
         /** The relationships of one node after the other. */
         NeighbourCursor neighbours(Direction direction);
+
+        /** The same for the relationships whose other end is one of some nodes. */
+        default NeighbourCursor neighbours(Direction direction, NodeSet others) {
+            return new FilteredNeighbours(neighbours(direction), others);
+        }
     }
 
     /**

@@ -136,14 +136,20 @@ class QueryRulesTest {
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    @ParameterizedTest
-    @CsvSource({"COUNT { (p) }, 1, 300", "COUNT { (p) WHERE rand() < 2 }, 100, 300"})
-    void subqueryWithoutVariablesOfTheRowRunsOnce(String subquery, int expected, long sum) {
+    @Test
+    void subqueryWithoutVariablesOfTheRowRunsOnce() {
         var scans = new AtomicInteger();
-        String query = "UNWIND range(1, 100) AS x WITH x, " + subquery + " AS c RETURN sum(c)";
-        List<?> row = TestEngine.rows(counted(graph(), scans), query).getFirst();
-        assertThat(row.getFirst()).isEqualTo(sum);
-        assertThat(scans).hasValue(expected);
+        String query = "UNWIND range(1, 100) AS x WITH x, COUNT { (p) } AS c RETURN sum(c)";
+        assertThat(TestEngine.rows(counted(graph(), scans), query).getFirst())
+                .containsExactly(300L);
+        assertThat(scans).hasValue(1);
+    }
+
+    @Test
+    void randomSubqueryRunsForEachRow() {
+        String query =
+                "UNWIND range(1, 100) AS x WITH COUNT { (p) WHERE rand() < 0.5 } AS c RETURN count(DISTINCT c) > 1";
+        assertThat(TestEngine.rows(graph(), query).getFirst()).containsExactly(true);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.schema.NodeType;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The relationships of some types. */
@@ -70,6 +71,18 @@ final class SelectedRelationships extends SelectedEntities implements Relationsh
 
     @Override
     public NeighbourCursor neighbours(Direction direction) {
+        return cursor(direction, _ -> true);
+    }
+
+    @Override
+    public NeighbourCursor neighbours(Direction direction, NodeSet others) {
+        return cursor(direction, type -> others.contains(TablesGraph.base(type)));
+    }
+
+    /**
+     * @param leadsTo whether the nodes of the type at a place are wanted
+     */
+    private NeighbourCursor cursor(Direction direction, IntPredicate leadsTo) {
         var sources = new Source[tables.nodes().size()][];
         Arrays.fill(sources, NO_SOURCES);
         for (int i = 0; i < selected.length; i++) {
@@ -80,10 +93,10 @@ final class SelectedRelationships extends SelectedEntities implements Relationsh
             int from = tables.nodeType(table.type().from().name());
             int to = tables.nodeType(table.type().to().name());
             long base = TablesGraph.base(i);
-            if (direction != Direction.INCOMING) {
+            if (direction != Direction.INCOMING && leadsTo.test(to)) {
                 add(sources, from, new Source(table.outgoing(), base, TablesGraph.base(to), false));
             }
-            if (direction != Direction.OUTGOING) {
+            if (direction != Direction.OUTGOING && leadsTo.test(from)) {
                 boolean both = direction == Direction.BOTH && from == to;
                 add(sources, to, new Source(table.incoming(), base, TablesGraph.base(from), both));
             }

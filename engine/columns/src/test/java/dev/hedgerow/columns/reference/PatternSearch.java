@@ -15,6 +15,7 @@ import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.Properties;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,9 +31,18 @@ final class PatternSearch {
     private final Interpreter interpreter;
     private final Evaluation evaluation;
 
+    /** The relationships at each node. */
+    private final Map<Integer, List<Integer>> incident = new HashMap<>();
+
     PatternSearch(Interpreter interpreter, Evaluation evaluation) {
         this.interpreter = interpreter;
         this.evaluation = evaluation;
+        List<ReferenceGraph.Relationship> all = interpreter.graph().relationships();
+        for (int i = 0; i < all.size(); i++) {
+            for (int node : new HashSet<>(List.of(all.get(i).source(), all.get(i).target()))) {
+                incident.computeIfAbsent(node, _ -> new ArrayList<>()).add(i);
+            }
+        }
     }
 
     /** A row with the relationships that the patterns of its clause have used. */
@@ -125,7 +135,15 @@ final class PatternSearch {
 
     private List<Walk> walks(Pattern pattern, Row row, Set<Integer> used) {
         var complete = new ArrayList<Walk>();
-        for (int node = 0; node < interpreter.graph().nodes().size(); node++) {
+        NodeValue known =
+                row.has(pattern.nodes().getFirst().variable())
+                                && row.get(pattern.nodes().getFirst().variable())
+                                        instanceof NodeValue value
+                        ? value
+                        : null;
+        int end = known == null ? interpreter.graph().nodes().size() : (int) known.number() + 1;
+        for (int node = known == null ? 0 : end - 1; node < end; node++) {
+            interpreter.work();
             Row next = bound(pattern.nodes().getFirst(), node, row);
             if (next != null) {
                 var nodes = List.of(new NodeValue(interpreter.graph(), node));
@@ -229,7 +247,7 @@ final class PatternSearch {
     private List<Step> steps(int node, Direction wanted) {
         Direction direction = interpreter.makes(Mutant.DIRECTION_IGNORED) ? Direction.BOTH : wanted;
         var steps = new ArrayList<Step>();
-        for (int i = 0; i < interpreter.graph().relationships().size(); i++) {
+        for (int i : incident.getOrDefault(node, List.of())) {
             interpreter.work();
             ReferenceGraph.Relationship each = interpreter.graph().relationships().get(i);
             boolean out = direction != Direction.INCOMING && each.source() == node;

@@ -45,6 +45,12 @@ final class RandomGraph {
             edge Part: Item -> Item { @key(rid)  rid: I64  weight: F64? }
             """;
 
+    /** The same with an index on every property that can have one. */
+    static final String INDEXED_SCHEMA =
+            SCHEMA.replaceAll(
+                    "(rank|height|active|born|seen|price|color|since|weight): (\\w+(\\([^)]*\\))?\\?)(?! }\\nnode Person)",
+                    "$0 @index");
+
     /** A property that can be null. */
     private record Property(String name, GeneratedType kind) {}
 

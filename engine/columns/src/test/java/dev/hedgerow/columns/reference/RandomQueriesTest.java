@@ -47,17 +47,16 @@ class RandomQueriesTest {
     private static final int FAILURES_MAX = Integer.getInteger("failures", 1);
 
     private final Environment environment = Environment.system();
-    private final ResultComparison comparison = new ResultComparison();
+    private final ResultComparison comparison = new ResultComparison(8_000);
     private final long seed = Seeds.next();
     private Store store;
-    private GraphData smallest;
+
     private final AtomicInteger graphs = new AtomicInteger();
 
     @BeforeAll
     void open(@TempDir Path folder) {
         System.out.println("seed " + seed);
         store = Stores.open(folder, environment);
-        smallest = load(new RandomGraph(RandomChoices.simplest()), false);
     }
 
     @AfterAll
@@ -70,13 +69,17 @@ class RandomQueriesTest {
      *
      * @param changed whether it has an older version with other rows first
      */
-    private GraphData load(RandomGraph random, boolean changed) {
+    private GraphData load(RandomGraph random, boolean changed, boolean indexed) {
         String name = "g" + graphs.getAndIncrement();
         Graph graph =
                 new Graphs(store, environment)
                         .create(
                                 new CreateGraph(
-                                        "default", name, RandomGraph.SCHEMA, "test.pg", "ann"));
+                                        "default",
+                                        name,
+                                        indexed ? RandomGraph.INDEXED_SCHEMA : RandomGraph.SCHEMA,
+                                        "test.pg",
+                                        "ann"));
         var versions = new GraphVersions(environment.clock(), 64 << 20);
         if (changed) {
             graph.write(WriteRequest.of("main", random.formerRows(), "ann")).orThrow();
@@ -122,8 +125,9 @@ class RandomQueriesTest {
     /** Runs some queries on one graph. */
     private void compare(Random random, boolean changed, Counts counts) {
         var graph = new RandomGraph(RandomChoices.random(random));
-        GraphData data = load(graph, changed);
-        GraphData planned = random.nextInt(3) == 0 ? smallest : data;
+        GraphData data = load(graph, changed, random.nextBoolean());
+        GraphData planned =
+                random.nextBoolean() ? FalseStatistics.of(data, random.nextLong()) : data;
         ReferenceGraph plain = graph.graph();
         for (int i = 0; i < QUERIES_OF_GRAPH; i++) {
             var choices = RandomChoices.random(random);
@@ -168,7 +172,7 @@ class RandomQueriesTest {
         boolean found = false;
         for (int done = 0; done < 5_000 && !found; ) {
             var graph = new RandomGraph(RandomChoices.random(random));
-            GraphData data = load(graph, false);
+            GraphData data = load(graph, false, true);
             ReferenceGraph plain = graph.graph();
             for (int i = 0; i < QUERIES_OF_GRAPH && !found; i++, done++) {
                 var query = new RandomQuery(RandomChoices.random(random));

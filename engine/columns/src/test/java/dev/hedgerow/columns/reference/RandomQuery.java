@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * Writes a valid query whose result does not depend on the order in which an engine finds things.
  */
-final class RandomQuery {
+final class RandomQuery implements GeneratedQuery {
     private static final List<GeneratedType> SCALARS =
             List.of(
                     GeneratedType.INTEGER,
@@ -51,17 +51,18 @@ final class RandomQuery {
         this.text = choices.oneIn(12) ? union() : clauses(3) + projection("RETURN", true);
     }
 
-    String text() {
+    @Override
+    public String text() {
         return text;
     }
 
-    /** The names of the result's columns. */
-    Map<String, GeneratedType> columns() {
+    @Override
+    public Map<String, GeneratedType> columns() {
         return columns;
     }
 
-    /** Whether the order of the rows is certain. */
-    boolean isOrdered() {
+    @Override
+    public boolean isOrdered() {
         return ordered;
     }
 

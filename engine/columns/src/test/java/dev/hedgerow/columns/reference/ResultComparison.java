@@ -29,10 +29,17 @@ import org.jspecify.annotations.Nullable;
 final class ResultComparison {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(1), 256L << 20);
 
-    private static final int WORK_MAX = 20_000;
-
     private final Environment environment = Environment.system();
     private final Cypher cypher = new Cypher(environment);
+
+    private final int workMax;
+
+    /**
+     * @param workMax the steps after which the reference gives up
+     */
+    ResultComparison(int workMax) {
+        this.workMax = workMax;
+    }
 
     /** What both returned; {@code skipped} when the reference needs too much time. */
     record Outcome(List<String> engine, List<String> reference, boolean skipped) {
@@ -47,7 +54,7 @@ final class ResultComparison {
      * @param planned the graph that the plan is made for; a plan is right for all graphs
      */
     Outcome run(
-            RandomQuery query,
+            GeneratedQuery query,
             GraphData planned,
             GraphData data,
             ReferenceGraph plain,
@@ -61,7 +68,7 @@ final class ResultComparison {
         return new Outcome(engine(query, planned, data), reference, false);
     }
 
-    private List<String> engine(RandomQuery query, GraphData planned, GraphData data) {
+    private List<String> engine(GeneratedQuery query, GraphData planned, GraphData data) {
         var rows = new ArrayList<String>();
         try {
             PreparedQuery prepared = cypher.prepare(query.text(), planned);
@@ -80,7 +87,8 @@ final class ResultComparison {
         return ordered(query, rows);
     }
 
-    private List<String> reference(RandomQuery query, ReferenceGraph plain, Set<Mutant> mistakes) {
+    private List<String> reference(
+            GeneratedQuery query, ReferenceGraph plain, Set<Mutant> mistakes) {
         var budget =
                 new Budget(
                         environment.clock(),
@@ -91,7 +99,7 @@ final class ResultComparison {
             Query parsed = CypherParser.parse(query.text(), budget);
             var interpreter =
                     new Interpreter(
-                            plain, nullable(RandomQuery.parameters()), context, mistakes, WORK_MAX);
+                            plain, nullable(RandomQuery.parameters()), context, mistakes, workMax);
             var rows = new ArrayList<String>();
             for (Row row : interpreter.rows(parsed)) {
                 var values = new ArrayList<@Nullable Object>();
@@ -108,7 +116,7 @@ final class ResultComparison {
         return new TreeMap<>(parameters);
     }
 
-    private static List<String> ordered(RandomQuery query, List<String> rows) {
+    private static List<String> ordered(GeneratedQuery query, List<String> rows) {
         if (!query.isOrdered()) {
             Collections.sort(rows);
         }

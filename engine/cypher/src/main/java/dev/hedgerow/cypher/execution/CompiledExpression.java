@@ -1,10 +1,46 @@
 package dev.hedgerow.cypher.execution;
 
+import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.value.Reservation;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An expression with the slots that it reads.
  *
  * @param text the expression in short, for plans
  */
-public record CompiledExpression(Evaluator evaluator, BitSet reads, String text) {}
+public record CompiledExpression(Evaluator evaluator, BitSet reads, String text) {
+    /** A batch of shorter texts needs no account. */
+    private static final int SMALL_TEXT = 64;
+
+    /**
+     * Computes the values of a slot for all rows of a batch, and reserves memory for large ones.
+     */
+    public void compute(Slot slot, Batch batch, Execution execution, Reservation memory) {
+        @Nullable Object[] column = batch.values(slot.index());
+        for (int row = 0; row < batch.size(); row++) {
+            Object value = evaluator.value(execution, batch, row);
+            column[row] = value;
+            // the values of a batch can be large, although each of them fits
+            if (isLarge(value)) {
+                long size = ValueSizes.of(value);
+                memory.reserve(size);
+                execution.budget().step(size >>> 6);
+            }
+        }
+    }
+
+    private static boolean isLarge(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.length() > SMALL_TEXT;
+        }
+        return !(value instanceof Number)
+                && (value instanceof Collection<?>
+                        || value instanceof Map<?, ?>
+                        || value instanceof PathValue);
+    }
+}

@@ -8,6 +8,7 @@ import java.util.function.IntFunction;
 /** A chain of physical operators for one argument row. */
 public final class Pipeline {
     private final List<Step> steps;
+    private final List<Double> estimates;
     private final List<SlotSet> carried;
     private final SlotSet arguments;
     private final BitSet reads;
@@ -17,16 +18,21 @@ public final class Pipeline {
      *
      * @param outputs the slots that the consumer of the rows reads
      * @param slots slots by their numbers
+     * @param estimates the rows that each step returns in all its runs
      */
-    public Pipeline(List<Step> steps, BitSet outputs, IntFunction<Slot> slots) {
-        this.steps = List.copyOf(steps);
+    public Pipeline(
+            List<Step> steps, BitSet outputs, IntFunction<Slot> slots, List<Double> estimates) {
+        var pruned = new ArrayList<Step>();
         var sets = new ArrayList<SlotSet>();
         var live = (BitSet) outputs.clone();
         for (Step step : steps.reversed()) {
+            pruned.add(step.pruned(live));
             live.andNot(step.writes());
             sets.addFirst(set(live, slots));
             live.or(step.reads());
         }
+        this.steps = List.copyOf(pruned.reversed());
+        this.estimates = List.copyOf(estimates);
         this.carried = List.copyOf(sets);
         this.arguments = set(live, slots);
         this.reads = live;
@@ -47,6 +53,11 @@ public final class Pipeline {
 
     public List<Step> steps() {
         return steps;
+    }
+
+    /** The estimated rows of a step, by its index. */
+    long estimate(int step) {
+        return Math.round(estimates.get(step));
     }
 
     /** Creates the operators; the last one returns the rows. */

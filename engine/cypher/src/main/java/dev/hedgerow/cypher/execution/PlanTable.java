@@ -21,8 +21,8 @@ public final class PlanTable {
     /** The names of the columns. */
     public static List<String> columns(boolean profiled) {
         return profiled
-                ? List.of("step", "details", "rows", "milliseconds")
-                : List.of("step", "details");
+                ? List.of("step", "details", "estimated", "rows", "milliseconds")
+                : List.of("step", "details", "estimated");
     }
 
     /**
@@ -40,7 +40,7 @@ public final class PlanTable {
         boolean union = plan.parts().size() > 1;
         for (int i = 0; i < plan.parts().size(); i++) {
             if (union) {
-                add(indent + "Union", "part " + (i + 1), null, 0);
+                add(indent + "Union", "part " + (i + 1), null, null, 0);
             }
             add(plan.parts().get(i), union ? indent + INDENT : indent);
         }
@@ -48,13 +48,15 @@ public final class PlanTable {
 
     private void add(Pipeline pipeline, String indent) {
         long before = 0;
-        for (Step step : pipeline.steps()) {
+        for (int i = 0; i < pipeline.steps().size(); i++) {
+            Step step = pipeline.steps().get(i);
             String description = step.description().strip();
             int space = description.indexOf(' ');
             Profile.Measurement measurement = profile == null ? null : profile.of(step);
             add(
                     indent + (space < 0 ? description : description.substring(0, space)),
                     space < 0 ? "" : description.substring(space + 1),
+                    pipeline.estimate(i),
                     measurement,
                     before);
             before = measurement == null ? 0 : measurement.nanos();
@@ -66,8 +68,13 @@ public final class PlanTable {
      * @param before nanoseconds of the steps that this one reads from
      */
     private void add(
-            String step, String details, Profile.@Nullable Measurement measurement, long before) {
+            String step,
+            String details,
+            @Nullable Long estimated,
+            Profile.@Nullable Measurement measurement,
+            long before) {
         var row = new ArrayList<@Nullable Object>(List.of(step, details));
+        row.add(estimated);
         if (profile != null) {
             row.add(measurement == null ? null : (Object) measurement.rows());
             row.add(

@@ -27,7 +27,7 @@ public abstract class RowOperator extends Operator {
     protected final @Nullable Batch nextRow() {
         Batch batch = in;
         if (batch == null || ++row >= batch.size()) {
-            execution.budget().check();
+            execution.budget().batch(batch == null ? 0 : batch.size());
             batch = input.next();
             in = batch;
             row = 0;

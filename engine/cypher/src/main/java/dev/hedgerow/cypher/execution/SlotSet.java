@@ -55,6 +55,24 @@ public final class SlotSet {
         }
     }
 
+    /** Fills some consecutive rows, each with the row that {@code rows} names at its index. */
+    public void gather(Batch from, int[] rows, Batch to, int begin, int end) {
+        for (int slot : entities) {
+            long[] source = from.entities(slot);
+            long[] target = to.entities(slot);
+            for (int i = begin; i < end; i++) {
+                target[i] = source[rows[i]];
+            }
+        }
+        for (int slot : values) {
+            @Nullable Object[] source = from.values(slot);
+            @Nullable Object[] target = to.values(slot);
+            for (int i = begin; i < end; i++) {
+                target[i] = source[rows[i]];
+            }
+        }
+    }
+
     /** Keeps only the given rows of a batch, in their order. */
     public void keep(Batch batch, int[] rows, int count) {
         for (int slot : entities) {

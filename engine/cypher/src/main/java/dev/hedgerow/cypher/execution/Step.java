@@ -24,6 +24,15 @@ public interface Step {
     }
 
     /**
+     * The same step without the work for slots that nothing reads.
+     *
+     * @param live the slots that later steps read
+     */
+    default Step pruned(BitSet live) {
+        return this;
+    }
+
+    /**
      * Creates the operator.
      *
      * @param carried the slots of the input that later steps need

@@ -7,16 +7,14 @@ import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.Container;
-import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.cypher.value.ValueIds;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The accumulators of the aggregates. */
@@ -92,19 +90,26 @@ public final class Accumulators {
     /** Passes each value once. */
     private static final class Unique implements Accumulator {
         private final Accumulator accumulator;
-        private final Reservation memory;
-        private final Set<Object> seen = new HashSet<>();
+        private final ValueIds seen;
 
         Unique(Accumulator accumulator, Reservation memory) {
             this.accumulator = accumulator;
-            this.memory = memory;
+            this.seen = new ValueIds(memory);
+            memory.reserve(160);
         }
 
         @Override
         public void add(Object value) {
-            Object key = GroupKey.of(value, memory.budget());
-            if (seen.add(key)) {
-                memory.reserve(40 + ValueSizes.of(key));
+            int known = seen.size();
+            if (seen.add(value) == known) {
+                accumulator.add(value);
+            }
+        }
+
+        @Override
+        public void add(long value) {
+            int known = seen.size();
+            if (seen.add(value) == known) {
                 accumulator.add(value);
             }
         }
@@ -234,6 +239,13 @@ public final class Accumulators {
 
         Extreme(int sign) {
             this.sign = sign;
+        }
+
+        @Override
+        public void add(long value) {
+            if (!(extreme instanceof Long known) || sign * Long.compare(value, known) > 0) {
+                add((Object) value);
+            }
         }
 
         @Override

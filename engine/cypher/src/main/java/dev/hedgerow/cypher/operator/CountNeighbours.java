@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.operator;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
+import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
@@ -14,7 +15,6 @@ import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,20 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Reads degrees instead of enumerating relationships. It replaces {@link Expand} where only the
  * cardinality matters (eager aggregation: Yan and Larson, VLDB 1995).
  *
+ * @param hop not in {@link Direction#BOTH}; the slot of its relationship is not set
  * @param count the slot of an integer, for the number of rows that {@code Expand} would return for
  *     a row; rows with 0 are dropped
- * @param direction not {@link Direction#BOTH}
- * @param used relationships of the same pattern, which are not counted again
+ * @param weight null, or the number of rows that each row stands for, which multiplies the count
+ * @param used the relationships of {@code hop.used()}, which are not counted again
  * @param pair null, or other relationships of the node: then pairs of different relationships are
  *     counted
  */
 public record CountNeighbours(
-        Slot from,
-        Slot count,
-        @Nullable LabelExpression types,
-        Direction direction,
-        List<Used> used,
-        @Nullable Pair pair)
+        Hop hop, Slot count, @Nullable Slot weight, List<Used> used, @Nullable Hop pair)
         implements Step {
     public CountNeighbours {
         used = List.copyOf(used);
@@ -50,44 +46,56 @@ public record CountNeighbours(
     public record Used(Slot relationship, @Nullable Slot end) {}
 
     /**
-     * The other relationships of the node.
+     * The step that counts the rows of an expansion; null if that is not possible.
      *
-     * @param direction not {@link Direction#BOTH}
+     * @param before the steps before the expansion
      */
-    public record Pair(@Nullable LabelExpression types, Direction direction) {}
+    public static @Nullable CountNeighbours of(Hop hop, Slot count, List<Step> before) {
+        if (hop.direction() == Direction.BOTH
+                || !hop.used().slots().stream().allMatch(Slot::isEntity)) {
+            return null;
+        }
+        List<Used> used =
+                hop.used().slots().stream()
+                        .map(each -> new Used(each, end(hop, each, before)))
+                        .toList();
+        return new CountNeighbours(hop, count, null, used, null);
+    }
+
+    /** The slot of the node where a relationship begins, or ends if the hop goes backwards. */
+    private static @Nullable Slot end(Hop hop, Slot other, List<Step> before) {
+        for (Step step : before) {
+            if (step instanceof Expand(Hop earlier, Slot to, _)
+                    && earlier.relationship().equals(other)
+                    && earlier.direction() != Direction.BOTH) {
+                return earlier.direction() == hop.direction() ? earlier.from() : to;
+            }
+        }
+        return null;
+    }
 
     /**
-     * The step that also replaces the one before it, if that follows relationships of the same node
-     * and only their number matters.
-     *
-     * @param read slots that are read afterwards
+     * The step that also replaces the expansion before it, of which only the number of rows
+     * matters; null unless that begins at the same node.
      */
-    public Optional<CountNeighbours> paired(Step before, BitSet read) {
+    public @Nullable CountNeighbours paired(Hop before) {
         boolean counts =
-                before instanceof Expand expand
-                        && expand.from().equals(from)
-                        && expand.isCountable()
-                        && expand.used().isEmpty()
-                        && !read.intersects(expand.writes())
-                        && used.stream()
-                                .map(Used::relationship)
-                                .toList()
-                                .equals(List.of(expand.relationship()));
-        return counts
-                ? Optional.of(
-                        new CountNeighbours(
-                                from,
-                                count,
-                                types,
-                                direction,
-                                List.of(),
-                                new Pair(((Expand) before).types(), ((Expand) before).direction())))
-                : Optional.empty();
+                before.from().equals(hop.from())
+                        && before.direction() != Direction.BOTH
+                        && before.labels() == null
+                        && hop.labels() == null
+                        && before.used().isEmpty()
+                        && hop.used().slots().equals(List.of(before.relationship()));
+        return counts ? new CountNeighbours(hop, count, weight, List.of(), before) : null;
+    }
+
+    public CountNeighbours weighted(@Nullable Slot rows) {
+        return new CountNeighbours(hop, count, rows, used, pair);
     }
 
     @Override
     public BitSet reads() {
-        BitSet reads = SlotBits.of(from);
+        BitSet reads = weight == null ? SlotBits.of(hop.from()) : SlotBits.of(hop.from(), weight);
         for (Used each : used) {
             reads.set(each.relationship().index());
             if (each.end() != null) {
@@ -104,11 +112,7 @@ public record CountNeighbours(
 
     @Override
     public String description() {
-        String other =
-                pair == null
-                        ? ""
-                        : " * %s%s".formatted(pair.direction(), Labels.text(pair.types()));
-        return "CountNeighbours %s%s%s".formatted(direction, Labels.text(types), other);
+        return "CountNeighbours " + hop.text() + (pair == null ? "" : " * " + pair.text());
     }
 
     @Override
@@ -123,6 +127,7 @@ public record CountNeighbours(
         private final Execution execution;
         private final RelationshipSet relationships;
         private final NeighbourCursor cursor;
+        private final @Nullable NodeSet others;
         private final @Nullable PairCounts pairs;
         private int[] rows = {};
 
@@ -131,8 +136,11 @@ public record CountNeighbours(
             this.input = input;
             this.carried = carried;
             this.execution = execution;
-            this.relationships = execution.graph().relationships(Labels.predicate(step.types()));
-            this.cursor = relationships.neighbours(step.direction());
+            this.relationships =
+                    execution.graph().relationships(Labels.predicate(step.hop().types()));
+            this.cursor = step.hop().cursor(execution.graph());
+            LabelExpression labels = step.hop().labels();
+            this.others = labels == null ? null : execution.graph().nodes(Labels.predicate(labels));
             this.pairs =
                     step.pair() == null
                             ? null
@@ -151,7 +159,7 @@ public record CountNeighbours(
                 if (batch == null) {
                     return null;
                 }
-                execution.budget().check();
+                execution.budget().batch(batch.size());
                 int kept = count(batch);
                 if (kept > 0) {
                     carried.keep(batch, rows, kept);
@@ -161,11 +169,12 @@ public record CountNeighbours(
         }
 
         private int count(Batch batch) {
-            long[] nodes = batch.entities(step.from().index());
+            long[] nodes = batch.entities(step.hop().from().index());
             long[] counts = batch.entities(step.count().index());
             if (rows.length < batch.size()) {
                 rows = new int[batch.capacity()];
             }
+            long[] weights = step.weight() == null ? null : batch.entities(step.weight().index());
             int kept = 0;
             long node = GraphData.NONE;
             long degree = 0;
@@ -182,7 +191,8 @@ public record CountNeighbours(
                     number -= isFound(step.used().get(i), batch, row, node) ? 1 : 0;
                 }
                 if (number > 0) {
-                    counts[kept] = number;
+                    counts[kept] =
+                            weights == null ? number : Math.multiplyExact(number, weights[row]);
                     rows[kept++] = row;
                 }
             }
@@ -198,14 +208,14 @@ public record CountNeighbours(
             if (relationship == GraphData.NONE || !relationships.contains(relationship)) {
                 return false;
             }
-            return other.end() != null || node == end(relationship);
+            boolean outgoing = step.hop().direction() == Direction.OUTGOING;
+            return (other.end() != null || node == end(relationship, outgoing))
+                    && (others == null || others.contains(end(relationship, !outgoing)));
         }
 
-        private long end(long relationship) {
+        private long end(long relationship, boolean source) {
             GraphData graph = execution.graph();
-            return step.direction() == Direction.OUTGOING
-                    ? graph.source(relationship)
-                    : graph.target(relationship);
+            return source ? graph.source(relationship) : graph.target(relationship);
         }
     }
 
@@ -219,14 +229,14 @@ public record CountNeighbours(
         /** Gives their number if both sides have the same direction. */
         private final @Nullable NeighbourCursor all;
 
-        PairCounts(CountNeighbours step, Pair pair, GraphData graph) {
-            Predicate<Set<String>> types = Labels.predicate(step.types());
+        PairCounts(CountNeighbours step, Hop pair, GraphData graph) {
+            Predicate<Set<String>> types = Labels.predicate(step.hop().types());
             Predicate<Set<String>> others = Labels.predicate(pair.types());
             this.other = graph.relationships(others).neighbours(pair.direction());
             this.common = graph.relationships(types.and(others));
             this.all =
-                    step.direction() == pair.direction()
-                            ? common.neighbours(step.direction())
+                    step.hop().direction() == pair.direction()
+                            ? common.neighbours(step.hop().direction())
                             : null;
         }
 

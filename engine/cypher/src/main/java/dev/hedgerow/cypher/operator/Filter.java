@@ -44,7 +44,7 @@ public record Filter(CompiledExpression condition) implements Step {
                     if (batch == null) {
                         return null;
                     }
-                    execution.budget().check();
+                    execution.budget().batch(batch.size());
                     if (rows.length < batch.size()) {
                         rows = new int[batch.capacity()];
                     }

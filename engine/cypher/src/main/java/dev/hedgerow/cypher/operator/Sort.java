@@ -22,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skip rows that a following {@code SKIP} drops
  * @param limit rows that a following {@code LIMIT} keeps; then others are forgotten early
+ * @param isPresorted whether the input is sorted by the first key, so that the rest of it need not
+ *     be read once the limit is reached
  */
 public record Sort(
-        List<Key> keys, @Nullable CompiledExpression skip, @Nullable CompiledExpression limit)
+        List<Key> keys,
+        @Nullable CompiledExpression skip,
+        @Nullable CompiledExpression limit,
+        boolean isPresorted)
         implements Step {
     private static final int PRUNED_MIN = 4_096;
 
@@ -121,8 +126,21 @@ public record Sort(
                 if (rows.size() > PRUNED_MIN && rows.size() / 2 > most) {
                     prune((int) most);
                 }
+                if (step.isPresorted() && rows.size() >= most && isBeyond(batch, (int) most)) {
+                    break;
+                }
             }
             order = sorted(most);
+        }
+
+        /** Whether a batch of presorted rows ends after the ties of the last wanted row. */
+        private boolean isBeyond(Batch batch, int most) {
+            int index = step.keys().getFirst().slot().index();
+            return most == 0
+                    || Comparisons.order(
+                                    rows.batch(most - 1).values(index)[RowBuffer.row(most - 1)],
+                                    batch.values(index)[batch.size() - 1])
+                            != 0;
         }
 
         private List<Integer> sorted(long most) {

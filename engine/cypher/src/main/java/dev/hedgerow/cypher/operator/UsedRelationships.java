@@ -14,19 +14,24 @@ public final class UsedRelationships {
     public static final UsedRelationships NONE = new UsedRelationships(List.of());
 
     private final List<Slot> slots;
+    private final int[] singles;
+    private final int[] lists;
 
     /**
      * @param slots single relationships, or values that are lists of relationships
      */
     public UsedRelationships(List<Slot> slots) {
         this.slots = List.copyOf(slots);
+        this.singles = slots.stream().filter(Slot::isEntity).mapToInt(Slot::index).toArray();
+        this.lists =
+                slots.stream().filter(each -> !each.isEntity()).mapToInt(Slot::index).toArray();
     }
 
-    List<Slot> slots() {
+    public List<Slot> slots() {
         return slots;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return slots.isEmpty();
     }
 
@@ -35,12 +40,13 @@ public final class UsedRelationships {
     }
 
     public boolean contains(Batch batch, int row, long relationship) {
-        for (Slot slot : slots) {
-            if (slot.isEntity()) {
-                if (batch.entities(slot.index())[row] == relationship) {
-                    return true;
-                }
-            } else if (batch.values(slot.index())[row] instanceof List<?> path) {
+        for (int slot : singles) {
+            if (batch.entities(slot)[row] == relationship) {
+                return true;
+            }
+        }
+        for (int slot : lists) {
+            if (batch.values(slot)[row] instanceof List<?> path) {
                 for (Object each : path) {
                     if (each instanceof RelationshipValue used && used.number() == relationship) {
                         return true;

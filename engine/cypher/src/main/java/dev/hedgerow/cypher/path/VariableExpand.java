@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * Enumerates all paths with a length in a range, by depth-first search. Their mode decides about
  * using a node or relationship twice.
  *
- * @param relationships the slot that gets the list of relationships
+ * @param relationships the slot that gets the list of relationships; null if nothing reads it
  * @param into whether the last node is known already
  * @param backwards whether the list is reversed, because the pattern is read from its right end
  */
 public record VariableExpand(
         Slot from,
-        Slot relationships,
+        @Nullable Slot relationships,
         Slot to,
         PathStep path,
         boolean into,
@@ -49,7 +49,16 @@ public record VariableExpand(
 
     @Override
     public BitSet writes() {
-        return into ? SlotBits.of(relationships) : SlotBits.of(relationships, to);
+        return SlotBits.union(
+                into ? SlotBits.NONE : SlotBits.of(to),
+                relationships == null ? SlotBits.NONE : SlotBits.of(relationships));
+    }
+
+    @Override
+    public Step pruned(BitSet live) {
+        return relationships == null || live.get(relationships.index())
+                ? this
+                : new VariableExpand(from, null, to, path, into, backwards, labels, used);
     }
 
     @Override
@@ -201,6 +210,17 @@ public record VariableExpand(
             if (!matches) {
                 return;
             }
+            carried.copy(batch, row, out, size);
+            if (!step.into()) {
+                out.entities(step.to().index())[size] = node;
+            }
+            if (step.relationships() != null) {
+                out.values(step.relationships().index())[size] = relationships();
+            }
+            size++;
+        }
+
+        private List<RelationshipValue> relationships() {
             memory.reserve(48 + 32L * depth);
             execution.budget().step(depth);
             var path = new ArrayList<RelationshipValue>(depth);
@@ -210,12 +230,7 @@ public record VariableExpand(
             if (step.backwards()) {
                 Collections.reverse(path);
             }
-            carried.copy(batch, row, out, size);
-            out.values(step.relationships().index())[size] = path;
-            if (!step.into()) {
-                out.entities(step.to().index())[size] = node;
-            }
-            size++;
+            return path;
         }
     }
 }

@@ -1,26 +1,30 @@
 package dev.hedgerow.cypher.plan;
 
+import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.GroupTable;
 import dev.hedgerow.cypher.execution.Slot;
-import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.operator.Aggregate;
-import dev.hedgerow.cypher.operator.CountNeighbours;
+import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.Expand;
-import dev.hedgerow.cypher.operator.Project;
-import dev.hedgerow.cypher.operator.SlotAssignment;
+import dev.hedgerow.cypher.optimizer.Demand;
+import dev.hedgerow.cypher.optimizer.ReferencedVariables;
 import dev.hedgerow.cypher.semantic.Aggregates;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,10 @@ final class AggregationPlanner {
     private final ExpressionCompiler expressions;
     private final Scope scope;
     private final Map<Expression, Variable> keys = new LinkedHashMap<>();
+
+    /** Grouping keys that another key determines, with their expressions over the groups. */
+    private final Map<Expression, Expression> dependents = new HashMap<>();
+
     private final Map<Expression, Variable> aggregates = new LinkedHashMap<>();
 
     AggregationPlanner(PlanContext context, ExpressionCompiler expressions, Scope scope) {
@@ -42,8 +50,37 @@ final class AggregationPlanner {
         this.scope = scope;
     }
 
+    /**
+     * Groups by the node itself where its key is among the grouping keys. Its properties are then
+     * read once for each group.
+     */
+    void groupByNodes(List<Expression> items) {
+        var properties = new LinkedHashMap<String, Set<String>>();
+        for (Expression item : items) {
+            if (item instanceof PropertyAccess(Variable(String name, _), String property, _)) {
+                properties.computeIfAbsent(name, _ -> new HashSet<>()).add(property);
+            }
+        }
+        properties.forEach((name, names) -> {
+            NodeSet nodes = context.candidates(scope.slot(name));
+            if (items.contains(variable(name)) || (nodes != null && nodes.isKey(names))) {
+                Variable node =
+                        keys.computeIfAbsent(variable(name), _ -> variable(" key" + keys.size()));
+                if (scope.slot(name).isEntity()) {
+                    names.forEach(each ->
+                            dependents.put(
+                                    new PropertyAccess(variable(name), each, Position.START),
+                                    new PropertyAccess(node, each, Position.START)));
+                }
+            }
+        });
+    }
+
     /** Groups by an expression, or by the imports next to its aggregates. */
     void addKey(Expression expression) {
+        if (dependents.containsKey(expression)) {
+            return;
+        }
         if (!Aggregates.isIn(expression)) {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
         } else {
@@ -85,7 +122,10 @@ final class AggregationPlanner {
                     if (each instanceof Variable(String name, _) && columns.test(name)) {
                         return each;
                     }
-                    Variable key = each instanceof Literal ? null : keys.get(each);
+                    Expression key =
+                            each instanceof Literal
+                                    ? null
+                                    : dependents.getOrDefault(each, keys.get(each));
                     if (key != null) {
                         return key;
                     }
@@ -99,97 +139,60 @@ final class AggregationPlanner {
     /** Adds the steps and returns the scope of the rewritten expressions. */
     Scope plan(List<Step> steps) {
         Scope grouped = scope.onlyImports().withUngrouped(scope.visible().keySet());
-        var slots = new ArrayList<Slot>();
-        var assignments = new ArrayList<SlotAssignment>();
+        var compiled = new ArrayList<GroupTable.Key>();
+        double groups = 1;
         for (Map.Entry<Expression, Variable> key : keys.entrySet()) {
             Slot slot;
             if (key.getKey() instanceof Variable(String name, _)) {
                 slot = scope.slot(name);
                 // subqueries use it by its name
                 grouped = grouped.with(name, slot);
+                compiled.add(new GroupTable.Key(slot, null));
             } else {
                 slot = context.slot(Slot.Kind.VALUE);
-                assignments.add(new SlotAssignment(slot, expressions.compile(key.getKey(), scope)));
+                compiled.add(new GroupTable.Key(slot, expressions.compile(key.getKey(), scope)));
             }
-            slots.add(slot);
+            NodeSet nodes = context.candidates(slot);
+            groups *= nodes == null ? Math.sqrt(context.rows()) : (double) nodes.size();
             grouped = grouped.with(key.getValue().name(), slot);
         }
-        Optional<Slot> counted = countNeighbours(steps, slots, assignments);
         var calls = new ArrayList<Aggregate.Call>();
         for (Map.Entry<Expression, Variable> aggregate : aggregates.entrySet()) {
             Slot slot = context.slot(Slot.Kind.VALUE);
-            calls.add(
-                    counted.map(each -> sum(each, slot))
-                            .orElseGet(() -> call(aggregate.getKey(), slot)));
+            calls.add(call(aggregate.getKey(), slot, steps));
             grouped = grouped.with(aggregate.getValue().name(), slot);
         }
-        if (slots.size() == 1 && assignments.size() == 1) {
-            steps.add(new Aggregate(slots, assignments.getFirst().expression(), calls));
-            return grouped;
-        }
-        if (!assignments.isEmpty()) {
-            steps.add(new Project(assignments));
-        }
-        steps.add(new Aggregate(slots, null, calls));
+        Demand.Kind demand = Demand.kind(aggregates.keySet());
+        Slot weight =
+                demand == Demand.Kind.ROWS
+                        ? null
+                        : new EagerAggregation(context, demand, true)
+                                .rewrite(
+                                        steps, new Aggregate(compiled, calls, null, false).reads());
+        context.add(
+                steps,
+                new Aggregate(compiled, calls, weight, false),
+                Math.max(1, Math.min(groups, context.rows())));
         return grouped;
     }
 
-    /**
-     * Counts relationships instead of visiting them, if the last step finds them and nothing but
-     * their number is read.
-     *
-     * @return the slot with the numbers
-     */
-    private Optional<Slot> countNeighbours(
-            List<Step> steps, List<Slot> keySlots, List<SlotAssignment> assignments) {
-        if (steps.isEmpty() || !(steps.getLast() instanceof Expand expand)) {
-            return Optional.empty();
-        }
-        var read = SlotBits.of(keySlots);
-        assignments.forEach(each -> read.or(each.expression().reads()));
-        boolean onlyCounted =
-                !read.intersects(expand.writes())
-                        && aggregates.keySet().stream().allMatch(each -> isCount(each, expand));
-        if (!onlyCounted) {
-            return Optional.empty();
-        }
-        Slot count = context.slot(Slot.Kind.INTEGER);
-        return expand.counted(count, steps)
-                .map(step -> {
-                    steps.removeLast();
-                    Optional<CountNeighbours> paired =
-                            steps.isEmpty() ? Optional.empty() : step.paired(steps.getLast(), read);
-                    if (paired.isPresent()) {
-                        steps.removeLast();
-                    }
-                    steps.add(paired.orElse(step));
-                    return count;
-                });
-    }
-
-    /** Whether an aggregate counts the rows of a step, because it counts what is never null. */
-    private boolean isCount(Expression aggregate, Expand expand) {
-        return switch (aggregate) {
-            case Expression.CountAll _ -> true;
-            case FunctionCall call ->
-                    call.name().equals("count")
-                            && !call.distinct()
-                            && call.arguments().getFirst() instanceof Variable(String name, _)
-                            && expand.writes().get(scope.slot(name).index());
-            default -> false;
-        };
-    }
-
-    private static Aggregate.Call sum(Slot counted, Slot result) {
-        var count =
-                new CompiledExpression(
-                        VariableEvaluators.variable(counted), SlotBits.of(counted), "rows");
-        return new Aggregate.Call(result, "sum", false, count, null, Position.START);
-    }
-
-    private Aggregate.Call call(Expression aggregate, Slot slot) {
+    private Aggregate.Call call(Expression aggregate, Slot slot, List<Step> steps) {
         if (!(aggregate instanceof FunctionCall call)) {
-            return new Aggregate.Call(slot, "count", false, null, null, Position.START);
+            return Aggregate.Call.countRows(slot);
+        }
+        if (call.name().equals("count")
+                && call.arguments().getFirst() instanceof Variable(String name, _)
+                && scope.slot(name).isEntity()) {
+            Slot counted = scope.slot(name);
+            return !call.distinct() && isMatched(counted, steps)
+                    ? Aggregate.Call.countRows(slot)
+                    : new Aggregate.Call(
+                            slot,
+                            "count",
+                            call.distinct(),
+                            VariableEvaluators.number(counted, name),
+                            null,
+                            call.position());
         }
         return new Aggregate.Call(
                 slot,
@@ -198,6 +201,14 @@ final class AggregationPlanner {
                 argument(call, 0),
                 argument(call, 1),
                 call.position());
+    }
+
+    /** Whether a slot is never null, because a scan or an expansion sets it. */
+    private static boolean isMatched(Slot slot, List<Step> steps) {
+        return steps.stream()
+                .anyMatch(each ->
+                        (each instanceof Expand || each instanceof EntityScan)
+                                && each.writes().get(slot.index()));
     }
 
     private @Nullable CompiledExpression argument(FunctionCall call, int index) {

@@ -11,8 +11,8 @@ import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.optimizer.ReferencedVariables;
 import java.time.temporal.Temporal;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param readsGraph whether a change of the graph can change the value
  */
 record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph) implements Evaluator {
-    private static final Set<String> RANDOM = Set.of("rand", "randomuuid");
-
     /** Whether an expression has the same value for all rows, and needs some work. */
     static boolean isConstant(Expression expression) {
         return needsWork(expression)
@@ -38,14 +36,9 @@ record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph) im
     private static boolean isConstantPart(Expression part) {
         return switch (part) {
             case Literal _, Parameter _, MapLiteral _, BinaryOperation _ -> true;
-            case FunctionCall call -> !isRandom(call);
+            case FunctionCall call -> !ReferencedVariables.isRandom(call);
             default -> false;
         };
-    }
-
-    /** Whether a function returns another value each time. */
-    static boolean isRandom(FunctionCall call) {
-        return RANDOM.contains(call.name()) || call.name().endsWith(".realtime");
     }
 
     @Override

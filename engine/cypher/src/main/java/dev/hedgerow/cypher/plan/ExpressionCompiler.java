@@ -4,7 +4,6 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.BinaryOperator;
-import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.CaseExpression;
@@ -32,14 +31,14 @@ import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Slot;
-import dev.hedgerow.cypher.plan.VariableEvaluators.EntityProperty;
-import dev.hedgerow.cypher.plan.VariableEvaluators.PropertyComparison;
+import dev.hedgerow.cypher.optimizer.ReferencedVariables;
+import dev.hedgerow.cypher.predicate.EntityProperty;
+import dev.hedgerow.cypher.predicate.OperatorCompiler;
 import dev.hedgerow.cypher.semantic.ExpressionPositions;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.NumberOperations;
-import dev.hedgerow.cypher.value.Operators;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.ArrayList;
@@ -57,6 +56,7 @@ final class ExpressionCompiler {
     private final PlanContext context;
     private final SubqueryCompiler subqueries;
     private final CallCompiler calls;
+    private final OperatorCompiler operators;
 
     /** Whether the expression is a part of a constant, so that it is constant too. */
     private boolean inConstant;
@@ -65,6 +65,7 @@ final class ExpressionCompiler {
         this.context = context;
         this.subqueries = new SubqueryCompiler(context, queries);
         this.calls = new CallCompiler();
+        this.operators = new OperatorCompiler(context::vector, context::constant);
     }
 
     /** Translates a condition, whose value can have a wrong type. */
@@ -135,7 +136,9 @@ final class ExpressionCompiler {
             case ListLiteral(List<Expression> items) -> list(all(items, scope, reads));
             case MapLiteral map -> map(map, scope, reads);
             case BinaryOperation operation -> binary(operation, scope, reads);
-            case Comparison comparison -> comparison(comparison, scope, reads);
+            case Comparison comparison ->
+                    operators.comparison(
+                            comparison, all(comparison.terms(), scope, reads), scope::slot);
             case UnaryOperation operation -> unary(operation, scope, reads);
             case LabelPredicate(Expression target, LabelExpression labels, _) -> {
                 Evaluator entity = compile(target, scope, reads);
@@ -177,7 +180,7 @@ final class ExpressionCompiler {
     }
 
     private Evaluator call(FunctionCall call, Scope scope, BitSet reads) {
-        if (ConstantEvaluator.isRandom(call)) {
+        if (ReferencedVariables.isRandom(call)) {
             context.addRandomCall();
         }
         return calls.compile(call, all(call.arguments(), scope, reads));
@@ -286,61 +289,7 @@ final class ExpressionCompiler {
                             x.context()
                                     .patterns()
                                     .matches(left.value(x, batch, row), right.value(x, batch, row));
-            default ->
-                    (x, batch, row) -> {
-                        Object first = left.value(x, batch, row);
-                        Object second = right.value(x, batch, row);
-                        try {
-                            return Operators.apply(operator, first, second, x.budget());
-                        } catch (RuntimeException e) {
-                            throw CypherError.placed(e, operation.position());
-                        }
-                    };
-        };
-    }
-
-    private Evaluator comparison(Comparison comparison, Scope scope, BitSet reads) {
-        List<Evaluator> terms = all(comparison.terms(), scope, reads);
-        List<ComparisonOperator> operators = comparison.operators();
-        if (operators.size() > 1) {
-            return chain(terms, operators);
-        }
-        Evaluator left = terms.getFirst();
-        Evaluator right = terms.getLast();
-        ComparisonOperator operator = operators.getFirst();
-        if (left instanceof EntityProperty property && isConstant(comparison.terms().getLast())) {
-            return new PropertyComparison(property, operator, right, context.vector());
-        }
-        if (right instanceof EntityProperty property && isConstant(comparison.terms().getFirst())) {
-            return new PropertyComparison(property, operator.swapped(), left, context.vector());
-        }
-        return (x, batch, row) -> {
-            Object first = left.value(x, batch, row);
-            x.budget().visit(first);
-            return Comparisons.holds(operator, first, right.value(x, batch, row));
-        };
-    }
-
-    private static boolean isConstant(Expression expression) {
-        return expression instanceof Literal || expression instanceof Parameter;
-    }
-
-    private static Evaluator chain(List<Evaluator> terms, List<ComparisonOperator> operators) {
-        return (x, batch, row) -> {
-            boolean unknown = false;
-            Object left = terms.getFirst().value(x, batch, row);
-            for (int i = 0; i < operators.size(); i++) {
-                Object right = terms.get(i + 1).value(x, batch, row);
-                x.budget().visit(left);
-                Boolean holds = Comparisons.holds(operators.get(i), left, right);
-                if (holds == null) {
-                    unknown = true;
-                } else if (!holds) {
-                    return false;
-                }
-                left = right;
-            }
-            return unknown ? null : (Boolean) true;
+            default -> operators.binary(operation, left, right);
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Pattern;
@@ -10,16 +11,19 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.CompiledExpression;
-import dev.hedgerow.cypher.execution.Pipeline;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.QueryPlan.Column;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.operator.Filter;
+import dev.hedgerow.cypher.optimizer.Demand;
+import dev.hedgerow.cypher.optimizer.PathPredicates;
+import dev.hedgerow.cypher.optimizer.QueryGraph;
+import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
+import dev.hedgerow.cypher.optimizer.ReferencedVariables;
 import dev.hedgerow.cypher.path.PathStep;
 import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.SelectPaths;
-import dev.hedgerow.cypher.plan.QueryGraph.Link;
 import dev.hedgerow.cypher.value.ListValue;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -127,23 +131,11 @@ final class PathPlanner {
                         context,
                         expressions,
                         List.of(group),
-                        null,
                         scope.with(nodes.getFirst().variable(), start));
         var names = new ArrayList<>(List.of(nodes.getLast().variable()));
         (backwards ? group.relationships().reversed() : group.relationships())
                 .forEach(each -> names.add(each.variable()));
-        return new Repeat.Group(start, subplan(once, names), step(link, scope), backwards);
-    }
-
-    private QueryPlan subplan(MatchPlanner.Plan plan, List<String> names) {
-        List<Column> columns =
-                names.stream().map(each -> new Column(each, plan.scope().slot(each))).toList();
-        var pipeline =
-                new Pipeline(
-                        plan.steps(),
-                        SlotBits.of(columns.stream().map(Column::slot).toList()),
-                        context::slot);
-        return new QueryPlan(List.of(pipeline), false, columns);
+        return new Repeat.Group(start, once.subplan(context, names), step(link, scope), backwards);
     }
 
     /**
@@ -224,7 +216,7 @@ final class PathPlanner {
         pattern.variables().filter(each -> !scope.contains(each)).forEach(inner::add);
         List<NodePattern> ends = List.of(pattern.nodes().getFirst(), pattern.nodes().getLast());
         ends.forEach(each -> inner.remove(each.variable()));
-        Predicate<Expression> early = each -> PendingPredicates.variables(each, inner).isEmpty();
+        Predicate<Expression> early = each -> ReferencedVariables.among(each, inner).isEmpty();
         var bare = new ArrayList<Pattern>();
         for (NodePattern end : ends) {
             var node = new NodePattern(end.variable(), end.labels(), null, null, end.position());
@@ -245,17 +237,23 @@ final class PathPlanner {
         }
         List<Expression> predicates = PathPredicates.conjuncts(where);
         predicates.stream().filter(early).forEach(each -> bare.set(0, bare.getFirst().and(each)));
-        MatchPlanner.Plan outer = MatchPlanner.plan(context, expressions, bare, null, scope);
+        MatchPlanner.Plan outer = MatchPlanner.plan(context, expressions, bare, scope);
         Slot bound = context.slot(Slot.Kind.VALUE);
         MatchPlanner.Plan all =
                 MatchPlanner.plan(
                         context,
                         expressions,
                         new PathPlanner(context, expressions, bound),
-                        List.of(pattern.withSelector(Selector.ALL).withPath(path)),
-                        null,
-                        outer.scope());
-        QueryPlan matches = subplan(all, inner.stream().filter(all.scope()::contains).toList());
+                        List.of(
+                                new Match(
+                                        false,
+                                        List.of(pattern.withSelector(Selector.ALL).withPath(path)),
+                                        null,
+                                        pattern.position())),
+                        outer.scope(),
+                        Demand.ROWS);
+        QueryPlan matches =
+                all.subplan(context, inner.stream().filter(all.scope()::contains).toList());
         var steps = new ArrayList<>(outer.steps());
         steps.add(new SelectPaths(matches, bound, pattern.selector()));
         Scope result = outer.scope();
@@ -267,6 +265,6 @@ final class PathPlanner {
                 steps.add(new Filter(expressions.condition(predicate, result)));
             }
         }
-        return new MatchPlanner.Plan(steps, result);
+        return new MatchPlanner.Plan(steps, result, outer.input(), false);
     }
 }

@@ -1,36 +1,94 @@
 package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.execution.Execution.PropertyKey;
+import dev.hedgerow.cypher.execution.Pipeline;
 import dev.hedgerow.cypher.execution.PlanLayout;
 import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.execution.SlotBits;
+import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all parts of a plan share: the graph for estimates, and the numbers of slots and properties.
  */
 final class PlanContext {
-    private final GraphData graph;
+    private final Statistics statistics;
     private final Procedures procedures;
     private final Budget budget;
     private final List<Slot> slots = new ArrayList<>();
     private final List<PropertyKey> properties = new ArrayList<>();
+    private final IdentityHashMap<Step, Double> estimates = new IdentityHashMap<>();
+    private final Map<Slot, NodeSet> candidates = new HashMap<>();
+    private double rows = 1;
     private int subqueries;
     private int vectors;
     private int constants;
     private int randomCalls;
 
     PlanContext(GraphData graph, Procedures procedures, Budget budget) {
-        this.graph = graph;
+        this.statistics = new Statistics(graph, budget);
         this.procedures = procedures;
         this.budget = budget;
     }
 
-    GraphData graph() {
-        return graph;
+    Statistics statistics() {
+        return statistics;
+    }
+
+    /** The estimated rows, in all runs together, that reach what is being planned. */
+    double rows() {
+        return rows;
+    }
+
+    void setRows(double estimated) {
+        rows = estimated;
+    }
+
+    /** Adds a step with its estimated rows, which are the input of what is planned next. */
+    void add(List<Step> steps, Step step, double estimated) {
+        steps.add(step);
+        estimates.put(step, estimated);
+        rows = estimated;
+    }
+
+    /** The estimated rows of a step; null if they are those of its input. */
+    @Nullable Double estimate(Step step) {
+        return estimates.get(step);
+    }
+
+    /**
+     * The pipeline of some steps.
+     *
+     * @param input the estimated number of its runs
+     */
+    Pipeline pipeline(List<Step> steps, List<Slot> outputs, double input) {
+        var estimated = new ArrayList<Double>();
+        for (Step step : steps) {
+            estimated.add(
+                    estimates.getOrDefault(
+                            step, estimated.isEmpty() ? input : estimated.getLast()));
+        }
+        return new Pipeline(steps, SlotBits.of(outputs), this::slot, estimated);
+    }
+
+    /** Records that a slot has one of some nodes, or null. */
+    void setCandidates(Slot slot, NodeSet nodes) {
+        candidates.put(slot, nodes);
+    }
+
+    /** The nodes that a slot can have; null if they are not known. */
+    @Nullable NodeSet candidates(Slot slot) {
+        return candidates.get(slot);
     }
 
     /** Its deadline is the one for planning. */

@@ -16,6 +16,7 @@ import dev.hedgerow.cypher.operator.Limit;
 import dev.hedgerow.cypher.operator.Project;
 import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.operator.Sort;
+import dev.hedgerow.cypher.optimizer.Demand;
 import dev.hedgerow.cypher.semantic.Aggregates;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,14 +38,20 @@ final class ProjectionPlanner {
         this.steps = steps;
     }
 
-    /** Plans a projection and returns its columns, without the imports of the subquery. */
-    Scope plan(Projection projection, @Nullable Expression where, Scope scope) {
+    /**
+     * Plans a projection and returns its columns, without the imports of the subquery.
+     *
+     * @param isPresorted whether the rows come in the order of the first sort key
+     */
+    Scope plan(
+            Projection projection, @Nullable Expression where, Scope scope, boolean isPresorted) {
         boolean grouped =
                 projection.items().stream().anyMatch(each -> Aggregates.isIn(each.expression()));
         AggregationPlanner grouping =
                 grouped ? new AggregationPlanner(context, expressions, scope) : null;
         var rewritten = new ArrayList<Expression>();
         if (grouping != null) {
+            grouping.groupByNodes(projection.items().stream().map(Item::expression).toList());
             if (projection.all()) {
                 scope.visible()
                         .keySet()
@@ -68,10 +75,15 @@ final class ProjectionPlanner {
         Scope visible = (projection.distinct() ? scope.onlyImports() : others).withAll(columns);
         if (projection.distinct()) {
             project(assignments);
-            steps.add(new Distinct(List.copyOf(columns.visible().values())));
+            var distinct = new Distinct(List.copyOf(columns.visible().values()));
+            boolean stopsEarly = projection.limit() != null && projection.order().isEmpty();
+            var _ =
+                    new EagerAggregation(context, Demand.Kind.DISTINCT, !stopsEarly)
+                            .rewrite(steps, distinct.reads());
+            steps.add(distinct);
             assignments.clear();
         }
-        sort(projection, sorted, visible, assignments);
+        sort(projection, sorted, visible, assignments, isPresorted);
         if (where != null) {
             steps.add(new Filter(expressions.condition(projection.renamed(where), visible)));
         }
@@ -122,7 +134,8 @@ final class ProjectionPlanner {
             Projection projection,
             List<Expression> sorted,
             Scope visible,
-            List<SlotAssignment> columns) {
+            List<SlotAssignment> columns,
+            boolean isPresorted) {
         var computed = new ArrayList<SlotAssignment>();
         var keys = new ArrayList<Sort.Key>();
         for (int i = 0; i < sorted.size(); i++) {
@@ -144,10 +157,15 @@ final class ProjectionPlanner {
         project(first);
         project(computed);
         if (!keys.isEmpty()) {
-            steps.add(new Sort(keys, skip, limit));
+            steps.add(new Sort(keys, skip, limit, isPresorted));
         }
         if (skip != null || limit != null) {
-            steps.add(new Limit(skip, limit));
+            context.add(
+                    steps,
+                    new Limit(skip, limit),
+                    limit == null
+                            ? context.rows()
+                            : Math.min(context.rows(), Demand.rows(projection.limit())));
         }
         project(last);
     }

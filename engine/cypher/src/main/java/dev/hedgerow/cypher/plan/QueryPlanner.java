@@ -2,7 +2,9 @@ package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.execution.CompiledExpression;
@@ -19,6 +21,9 @@ import dev.hedgerow.cypher.operator.Filter;
 import dev.hedgerow.cypher.operator.Project;
 import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.operator.Unwind;
+import dev.hedgerow.cypher.optimizer.Demand;
+import dev.hedgerow.cypher.optimizer.MatchGroup;
+import dev.hedgerow.cypher.optimizer.PredicatePushdown;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.SubqueryImports;
@@ -30,11 +35,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans queries clause by clause. */
 public final class QueryPlanner {
+    /** Assumed elements of a list that is not a literal. */
+    private static final double UNWOUND = 100;
+
     private final PlanContext context;
     private final ExpressionCompiler expressions;
 
@@ -64,6 +74,32 @@ public final class QueryPlanner {
     }
 
     /**
+     * Plans a subquery of which only the number of rows matters, or whether there is one. If the
+     * plan has a column of integers, these are the weights of its rows.
+     */
+    QueryPlan counted(Query query, Scope outer, Demand.Kind demand) {
+        if (query.parts().size() > 1
+                || query.parts().getFirst().clauses().getLast() instanceof Clause.Return) {
+            return plan(query, outer);
+        }
+        double input = context.rows();
+        Part part =
+                part(
+                        query.parts().getFirst(),
+                        outer.imported(),
+                        new Demand(demand, Set.of(), null));
+        Slot weight =
+                new EagerAggregation(context, demand, demand == Demand.Kind.COUNTS)
+                        .rewrite(part.steps(), SlotBits.NONE);
+        List<Slot> outputs = Stream.ofNullable(weight).toList();
+        context.setRows(input);
+        return new QueryPlan(
+                List.of(context.pipeline(part.steps(), outputs, input)),
+                false,
+                outputs.stream().map(each -> new Column(" weight", each)).toList());
+    }
+
+    /**
      * Plans a query or subquery.
      *
      * @param outer the variables that a part can use from the beginning
@@ -71,9 +107,11 @@ public final class QueryPlanner {
      *     outside; then they can be null when the variables are not
      */
     private QueryPlan plan(Query query, Function<Query.Part, Scope> outer, boolean separate) {
+        double input = context.rows();
         var parts = new ArrayList<Part>();
         for (Query.Part part : query.parts()) {
-            parts.add(part(part, outer.apply(part)));
+            parts.add(part(part, outer.apply(part), Demand.ROWS));
+            context.setRows(input);
         }
         List<Column> columns = parts.getFirst().columns();
         boolean copied = parts.size() > 1 || separate;
@@ -89,7 +127,7 @@ public final class QueryPlanner {
                 part.steps().add(copy(part.columns(), columns));
             }
             List<Slot> outputs = columns.stream().map(Column::slot).toList();
-            pipelines.add(new Pipeline(part.steps(), SlotBits.of(outputs), context::slot));
+            pipelines.add(context.pipeline(part.steps(), outputs, input));
         }
         return new QueryPlan(pipelines, query.distinct(), columns);
     }
@@ -115,24 +153,61 @@ public final class QueryPlanner {
         return new Project(assignments);
     }
 
-    private Part part(Query.Part part, Scope outer) {
+    /**
+     * @param last what is needed of the rows if the part does not end with a projection
+     */
+    private Part part(Query.Part part, Scope outer, Demand last) {
+        List<Clause> clauses =
+                PredicatePushdown.apply(part.clauses(), outer::mayContain, context.budget());
         var steps = new ArrayList<Step>();
         List<Column> columns = List.of();
         Scope scope = outer;
-        for (Clause clause : part.clauses()) {
+        boolean isOrdered = false;
+        for (int at = 0; at < clauses.size(); ) {
+            Clause clause = clauses.get(at);
+            if (clause instanceof Match match && !match.optional()) {
+                MatchGroup group = MatchGroup.at(clauses, at, scope::mayContain);
+                Demand demand =
+                        group.end() == clauses.size() ? last : demand(clauses.get(group.end()));
+                MatchPlanner.Plan plan =
+                        MatchPlanner.plan(
+                                context,
+                                expressions,
+                                group.matches(),
+                                scope,
+                                at == 0 ? demand : demand.unordered());
+                steps.addAll(plan.steps());
+                scope = group.kept() == null ? plan.scope() : plan.scope().only(group.kept());
+                isOrdered = plan.isOrdered();
+                at = group.end();
+                continue;
+            }
+            var projections = new ProjectionPlanner(context, expressions, steps);
             if (clause instanceof Clause.Return(var projection)) {
-                Scope returned =
-                        new ProjectionPlanner(context, expressions, steps)
-                                .plan(projection, null, scope);
+                Scope returned = projections.plan(projection, null, scope, isOrdered);
                 columns = columns(returned.visible(), projection.items().size() == 1, returned);
+            } else if (clause instanceof Clause.With(var projection, Expression where)) {
+                scope =
+                        scope.onlyImports()
+                                .withAll(projections.plan(projection, where, scope, isOrdered));
             } else {
                 scope = clause(clause, scope, steps);
-                if (clause instanceof Clause.CallProcedure && part.clauses().size() == 1) {
+                if (clause instanceof Clause.CallProcedure && clauses.size() == 1) {
                     columns = columns(scope.visible(), false, scope);
                 }
             }
+            isOrdered = false;
+            at++;
         }
         return new Part(steps, columns);
+    }
+
+    private static Demand demand(Clause next) {
+        return switch (next) {
+            case Clause.Return(var projection) -> Demand.of(projection);
+            case Clause.With(var projection, _) -> Demand.of(projection);
+            default -> Demand.ROWS;
+        };
     }
 
     /** All columns; a pattern comprehension has a single column with a hidden name. */
@@ -149,18 +224,19 @@ public final class QueryPlanner {
         var updates = new UpdatePlanner(context, expressions, steps);
         switch (clause) {
             case Clause.Match match -> {
-                return match(match, scope, steps);
+                return optionalMatch(match, scope, steps);
             }
             case Clause.Unwind(Expression list, var variable) -> {
                 Slot slot = context.slot(Slot.Kind.VALUE);
-                steps.add(new Unwind(expressions.compile(list, scope), slot));
+                double elements =
+                        list instanceof ListLiteral(List<Expression> items)
+                                ? items.size()
+                                : UNWOUND;
+                context.add(
+                        steps,
+                        new Unwind(expressions.compile(list, scope), slot),
+                        context.rows() * elements);
                 return scope.with(variable.name(), slot);
-            }
-            case Clause.With(var projection, Expression where) -> {
-                return scope.onlyImports()
-                        .withAll(
-                                new ProjectionPlanner(context, expressions, steps)
-                                        .plan(projection, where, scope));
             }
             case Clause.Create(var patterns) -> {
                 return updates.create(patterns, scope);
@@ -185,18 +261,15 @@ public final class QueryPlanner {
             case Clause.CallProcedure call -> {
                 return procedure(call, scope, steps);
             }
-            case Clause.Return _ -> throw new IllegalStateException("RETURN is no inner clause");
+            case Clause.Return _, Clause.With _ ->
+                    throw new IllegalStateException("A projection is planned with its input");
         }
         return scope;
     }
 
-    private Scope match(Clause.Match match, Scope scope, List<Step> steps) {
+    private Scope optionalMatch(Match match, Scope scope, List<Step> steps) {
         MatchPlanner.Plan plan =
-                MatchPlanner.plan(context, expressions, match.patterns(), match.where(), scope);
-        if (!match.optional()) {
-            steps.addAll(plan.steps());
-            return plan.scope();
-        }
+                MatchPlanner.plan(context, expressions, List.of(match), scope, Demand.ROWS);
         var introduced = new LinkedHashMap<String, Slot>();
         plan.scope()
                 .visible()
@@ -206,8 +279,11 @@ public final class QueryPlanner {
                     }
                 });
         List<Slot> slots = List.copyOf(introduced.values());
-        var pipeline = new Pipeline(plan.steps(), SlotBits.of(slots), context::slot);
-        steps.add(new Apply(new QueryPlan(List.of(pipeline), false, List.of()), true, true, slots));
+        QueryPlan matches = plan.subplan(context, List.copyOf(introduced.keySet()));
+        context.add(
+                steps,
+                new Apply(matches, true, true, slots),
+                Math.max(plan.input(), context.rows()));
         Scope extended = scope;
         for (Map.Entry<String, Slot> each : introduced.entrySet()) {
             extended = extended.with(each.getKey(), each.getValue());

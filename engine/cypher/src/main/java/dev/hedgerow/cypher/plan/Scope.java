@@ -50,6 +50,13 @@ final class Scope {
         return new Scope(Map.of(), imports, Set.of());
     }
 
+    /** What is left after a projection of some variables. */
+    Scope only(Set<String> names) {
+        var kept = new LinkedHashMap<>(slots);
+        kept.keySet().retainAll(names);
+        return new Scope(kept, imports, Set.of());
+    }
+
     boolean isImported(String name) {
         return imports.containsKey(name);
     }
@@ -80,6 +87,11 @@ final class Scope {
 
     boolean contains(String name) {
         return find(name) != null;
+    }
+
+    /** Like {@link #contains}, but a variable that has no value for a group is no error. */
+    boolean mayContain(String name) {
+        return ungrouped.contains(name) || contains(name);
     }
 
     @Nullable Slot find(String name) {

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SubqueryRun;
+import dev.hedgerow.cypher.optimizer.Demand;
 import dev.hedgerow.cypher.value.ListValue;
 import java.util.BitSet;
 import java.util.List;
@@ -26,7 +27,13 @@ final class SubqueryCompiler {
     }
 
     Evaluator compile(Subquery subquery, Scope scope, BitSet reads) {
-        QueryPlan plan = queries.plan(subquery.query(), scope);
+        QueryPlan plan =
+                switch (subquery.kind()) {
+                    case EXISTS, PATTERN ->
+                            queries.counted(subquery.query(), scope, Demand.Kind.DISTINCT);
+                    case COUNT -> queries.counted(subquery.query(), scope, Demand.Kind.COUNTS);
+                    case COLLECT -> queries.plan(subquery.query(), scope);
+                };
         int index = context.subquery();
         reads.or(plan.reads());
         return switch (subquery.kind()) {
@@ -36,16 +43,7 @@ final class SubqueryCompiler {
                         run.open(batch, row);
                         return run.next() != null;
                     };
-            case COUNT ->
-                    (execution, batch, row) -> {
-                        SubqueryRun run = execution.subquery(index, plan);
-                        run.open(batch, row);
-                        long count = 0;
-                        for (Batch rows = run.next(); rows != null; rows = run.next()) {
-                            count += rows.size();
-                        }
-                        return count;
-                    };
+            case COUNT -> count(plan, index);
             case COLLECT -> collect(plan, index);
         };
     }
@@ -63,6 +61,28 @@ final class SubqueryCompiler {
         QueryPlan plan = queries.plan(query, scope);
         reads.or(plan.reads());
         return collect(plan, context.subquery());
+    }
+
+    private static Evaluator count(QueryPlan plan, int index) {
+        Slot weight =
+                plan.columns().stream()
+                        .map(QueryPlan.Column::slot)
+                        .filter(each -> each.kind() == Slot.Kind.INTEGER)
+                        .findFirst()
+                        .orElse(null);
+        return (execution, batch, row) -> {
+            SubqueryRun run = execution.subquery(index, plan);
+            run.open(batch, row);
+            long count = 0;
+            for (Batch rows = run.next(); rows != null; rows = run.next()) {
+                for (int i = 0; i < rows.size(); i++) {
+                    count =
+                            Math.addExact(
+                                    count, weight == null ? 1 : rows.entities(weight.index())[i]);
+                }
+            }
+            return count;
+        };
     }
 
     private static Evaluator collect(QueryPlan plan, int index) {

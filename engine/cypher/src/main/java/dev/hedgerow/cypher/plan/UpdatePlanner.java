@@ -12,7 +12,6 @@ import dev.hedgerow.cypher.ast.Pattern.NodePattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.CompiledExpression;
-import dev.hedgerow.cypher.execution.Pipeline;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
@@ -161,8 +160,12 @@ final class UpdatePlanner {
     Scope merge(Clause.Merge merge, Scope outer) {
         Pattern pattern = merge.pattern();
         Pattern plain = pattern.withPath(null);
+        double rows = context.rows();
+        // each search must see the changes of the one before, so they share no hash table
+        context.setRows(1);
         MatchPlanner.Plan search =
-                MatchPlanner.plan(context, expressions, List.of(searched(plain)), null, outer);
+                MatchPlanner.plan(context, expressions, List.of(searched(plain)), outer);
+        context.setRows(rows);
         var results = new ArrayList<Slot>();
         Scope scope = outer;
         for (String variable : plain.variables().distinct().toList()) {
@@ -174,9 +177,7 @@ final class UpdatePlanner {
         }
         var plan =
                 new QueryPlan(
-                        List.of(new Pipeline(search.steps(), SlotBits.of(results), context::slot)),
-                        false,
-                        List.of());
+                        List.of(context.pipeline(search.steps(), results, 1)), false, List.of());
         steps.add(
                 new Merge(
                         plan,

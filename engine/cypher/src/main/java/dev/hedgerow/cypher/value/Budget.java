@@ -72,6 +72,11 @@ public final class Budget {
         }
     }
 
+    /** Counts an operator's work on a batch. Small batches of subqueries do not read the clock. */
+    public void batch(int rows) {
+        step(32 + 4L * rows);
+    }
+
     /** Counts the work of reading a whole value. */
     public void visit(@Nullable Object value) {
         if (value instanceof String text) {

@@ -158,6 +158,12 @@ public final class Comparisons {
      * The order of {@code ORDER BY}, {@code min} and {@code max}: every value has a place in it.
      */
     public static int order(@Nullable Object left, @Nullable Object right) {
+        if (left instanceof Long first && right instanceof Long second) {
+            return Long.compare(first, second);
+        }
+        if (left instanceof String first && right instanceof String second) {
+            return text(first, second);
+        }
         int ranks = Integer.compare(rank(left), rank(right));
         if (ranks != 0 || left == null || right == null) {
             return ranks;

@@ -1,7 +1,8 @@
-package dev.hedgerow.cypher.plan;
+package dev.hedgerow.cypher.optimizer;
 
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.PatternComprehension;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.Variable;
@@ -19,24 +20,50 @@ import org.jspecify.annotations.Nullable;
  * Collects the names that an expression mentions, also in its subqueries and patterns. Variables
  * that a subquery introduces itself are among them.
  */
-final class ReferencedVariables {
+public final class ReferencedVariables {
     /** Stands for all variables, because the expression has a {@code *}. */
-    static final String ALL = "*";
+    public static final String ALL = "*";
+
+    /** Stands for a call of a function that returns another value each time. */
+    static final String RANDOM = " random";
 
     private final Set<String> names = new HashSet<>();
 
     private ReferencedVariables() {}
 
-    static Set<String> of(Expression expression) {
+    public static Set<String> of(Expression expression) {
         var mentioned = new ReferencedVariables();
         mentioned.expression(expression);
         return mentioned.names;
     }
 
-    static Set<String> of(Pattern pattern) {
+    public static Set<String> of(Pattern pattern) {
         var mentioned = new ReferencedVariables();
         mentioned.pattern(pattern);
         return mentioned.names;
+    }
+
+    static Set<String> of(Clause clause) {
+        var mentioned = new ReferencedVariables();
+        mentioned.clause(clause);
+        return mentioned.names;
+    }
+
+    /** Those of some variables that an expression names. */
+    public static Set<String> among(Expression expression, Set<String> variables) {
+        Set<String> names = of(expression);
+        if (names.contains(ALL)) {
+            return variables;
+        }
+        names.retainAll(variables);
+        return names;
+    }
+
+    /** Whether a function returns another value each time. */
+    public static boolean isRandom(FunctionCall call) {
+        return call.name().equals("rand")
+                || call.name().equals("randomuuid")
+                || call.name().endsWith(".realtime");
     }
 
     private void expression(@Nullable Expression expression) {
@@ -46,6 +73,7 @@ final class ReferencedVariables {
                         each -> {
                             switch (each) {
                                 case Variable(String name, _) -> names.add(name);
+                                case FunctionCall call when isRandom(call) -> names.add(RANDOM);
                                 case Subquery subquery -> query(subquery.query());
                                 case PatternComprehension list -> {
                                     pattern(list.pattern());

@@ -1,4 +1,4 @@
-package dev.hedgerow.cypher.plan;
+package dev.hedgerow.cypher.optimizer;
 
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Expression;
@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves predicates into the search for shortest paths. */
-final class PathPredicates {
+public final class PathPredicates {
     private PathPredicates() {}
 
     /** The operands of a conjunction. */
-    static List<Expression> conjuncts(@Nullable Expression predicate) {
+    public static List<Expression> conjuncts(@Nullable Expression predicate) {
         if (predicate instanceof BinaryOperation(var operator, var left, var right, _)
                 && operator == BinaryOperator.AND) {
             return Stream.concat(conjuncts(left).stream(), conjuncts(right).stream()).toList();
@@ -60,7 +60,7 @@ final class PathPredicates {
         }
         Pattern result = pattern;
         for (Expression predicate : List.copyOf(predicates)) {
-            Set<String> variables = PendingPredicates.variables(predicate, introduced);
+            Set<String> variables = ReferencedVariables.among(predicate, introduced);
             if (isAboutPath(pattern, variables) && connected.containsAll(variables)) {
                 predicates.remove(predicate);
                 result = result.and(predicate);
@@ -79,7 +79,7 @@ final class PathPredicates {
         for (Pattern.NodePattern node : pattern.nodes()) {
             Expression where = node.where();
             if (where != null
-                    && isAboutPath(pattern, PendingPredicates.variables(where, introduced))) {
+                    && isAboutPath(pattern, ReferencedVariables.among(where, introduced))) {
                 result = result.and(where);
                 nodes.add(
                         new Pattern.NodePattern(
@@ -113,14 +113,15 @@ final class PathPredicates {
      *
      * @param each the relationship
      */
-    static Optional<Expression> onEach(Expression predicate, Pattern pattern, Variable each) {
+    public static Optional<Expression> onEach(
+            Expression predicate, Pattern pattern, Variable each) {
         if (!(predicate instanceof Quantifier(var kind, var variable, var list, var where))
                 || where == null
                 || (kind != QuantifierKind.ALL && kind != QuantifierKind.NONE)) {
             return Optional.empty();
         }
         Set<String> own = pattern.variables().collect(Collectors.toSet());
-        if (isAboutPath(pattern, PendingPredicates.variables(where, own))) {
+        if (isAboutPath(pattern, ReferencedVariables.among(where, own))) {
             return Optional.empty();
         }
         List<Expression> elements;

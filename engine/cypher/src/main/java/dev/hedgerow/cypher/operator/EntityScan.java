@@ -1,0 +1,197 @@
+package dev.hedgerow.cypher.operator;
+
+import dev.hedgerow.cypher.EntitySet;
+import dev.hedgerow.cypher.EntitySet.Cursor;
+import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.cypher.ast.LabelExpression;
+import dev.hedgerow.cypher.execution.Batch;
+import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.execution.Operator;
+import dev.hedgerow.cypher.execution.RowOperator;
+import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.execution.SlotBits;
+import dev.hedgerow.cypher.execution.SlotSet;
+import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.cypher.value.ValueIds;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads nodes or relationships, once for each row: all of them, or those within bounds. A later
+ * filter checks the predicates, so a seek can return too many.
+ *
+ * @param labels the labels of nodes, or the types of relationships
+ * @param alternatives all bounds of at least one list hold; a list has at most one {@code IN}
+ * @param order null, or the index whose order is needed; then there is one list, about its property
+ * @param isIndexed whether the planner found an index for the bounds; only for the description
+ */
+public record EntityScan(
+        Slot entity,
+        @Nullable LabelExpression labels,
+        List<List<CompiledBound>> alternatives,
+        @Nullable Order order,
+        boolean isIndexed)
+        implements Step {
+    /** A bound on a property, with a value that the input row gives. */
+    public record CompiledBound(String property, RangeKind kind, CompiledExpression value) {}
+
+    /** The order of the values of a property. */
+    public record Order(String property, boolean descending) {}
+
+    public static EntityScan all(Slot entity, @Nullable LabelExpression labels) {
+        return new EntityScan(entity, labels, List.of(List.of()), null, false);
+    }
+
+    @Override
+    public BitSet reads() {
+        return SlotBits.reads(
+                alternatives.stream().flatMap(List::stream).map(CompiledBound::value).toList());
+    }
+
+    @Override
+    public BitSet writes() {
+        return SlotBits.of(entity);
+    }
+
+    @Override
+    public String description() {
+        String bounds =
+                alternatives.stream()
+                        .map(list ->
+                                list.stream()
+                                        .map(each ->
+                                                each.property()
+                                                        + " "
+                                                        + each.kind()
+                                                        + " "
+                                                        + each.value().text())
+                                        .collect(Collectors.joining(" AND ")))
+                        .collect(Collectors.joining(" OR "));
+        return (entity.kind() == Slot.Kind.NODE ? "Node" : "Relationship")
+                + (isIndexed ? "Seek " : "Scan ")
+                + Labels.text(labels)
+                + (bounds.isEmpty() ? "" : "(" + bounds + ")")
+                + (order == null
+                        ? ""
+                        : " by " + order.property() + (order.descending() ? " DESC" : ""));
+    }
+
+    @Override
+    public Operator operator(Operator input, SlotSet carried, Execution execution) {
+        return new Scan(input, carried, execution);
+    }
+
+    private final class Scan extends RowOperator {
+        private final SlotSet carried;
+        private final EntitySet entities;
+        private final Runnable checkpoint;
+        private final Reservation memory;
+        private Batch out;
+        private long[] page = {};
+        private int read;
+        private int used;
+        private Iterator<Map<String, ValueRange>> seeks = Collections.emptyIterator();
+        private Cursor cursor = Cursor.EMPTY;
+
+        /** What earlier seeks of this row have found; null if there is only one. */
+        private @Nullable ValueIds found;
+
+        Scan(Operator input, SlotSet carried, Execution execution) {
+            super(input, execution);
+            this.carried = carried;
+            this.out = execution.batch();
+            this.checkpoint = execution.budget()::check;
+            this.memory = new Reservation(execution.budget());
+            this.entities =
+                    entity.kind() == Slot.Kind.NODE
+                            ? execution.graph().nodes(Labels.predicate(labels))
+                            : execution.graph().relationships(Labels.predicate(labels));
+        }
+
+        @Override
+        public void open() {
+            super.open();
+            seeks = Collections.emptyIterator();
+            cursor = Cursor.EMPTY;
+            read = 0;
+            used = 0;
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            out = execution.next(out);
+            long[] column = out.entities(entity.index());
+            int size = 0;
+            while (size < out.capacity() && (used < read || advance())) {
+                int count = Math.min(read - used, out.capacity() - size);
+                System.arraycopy(page, used, column, size, count);
+                carried.repeat(Objects.requireNonNull(in), row, out, size, size + count);
+                used += count;
+                size += count;
+            }
+            out.setSize(size);
+            return size == 0 ? null : out;
+        }
+
+        /** Reads the next page that is not empty. */
+        private boolean advance() {
+            if (page.length < out.capacity()) {
+                page = new long[out.capacity()];
+            }
+            used = 0;
+            read = 0;
+            while (read == 0) {
+                int count = cursor.next(page);
+                execution.budget().batch(count);
+                if (count > 0) {
+                    read = found == null ? count : keepNew(found, count);
+                } else if (seeks.hasNext()) {
+                    cursor = seek(seeks.next());
+                } else {
+                    Batch batch = nextRow();
+                    if (batch == null) {
+                        cursor = Cursor.EMPTY;
+                        return false;
+                    }
+                    begin(batch);
+                }
+            }
+            return true;
+        }
+
+        private int keepNew(ValueIds seen, int count) {
+            int kept = 0;
+            for (int i = 0; i < count; i++) {
+                int known = seen.size();
+                if (seen.add(page[i]) == known) {
+                    page[kept++] = page[i];
+                }
+            }
+            return kept;
+        }
+
+        private Cursor seek(Map<String, ValueRange> ranges) {
+            if (order != null) {
+                ValueRange range = ranges.getOrDefault(order.property(), ValueRange.ALL);
+                return entities.ordered(order.property(), range, order.descending(), checkpoint);
+            }
+            return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, checkpoint);
+        }
+
+        private void begin(Batch batch) {
+            var ranges = SeekRanges.of(alternatives, execution, batch, row, entities.size());
+            memory.clear();
+            found = ranges.isSingle() ? null : new ValueIds(memory);
+            seeks = ranges;
+            cursor = Cursor.EMPTY;
+        }
+    }
+}

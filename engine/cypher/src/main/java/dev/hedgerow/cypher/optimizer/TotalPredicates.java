@@ -1,0 +1,75 @@
+package dev.hedgerow.cypher.optimizer;
+
+import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.LabelPredicate;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
+import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
+import dev.hedgerow.cypher.ast.Expression.Subquery;
+import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
+import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.ExpressionTree;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Recognizes predicates that cannot fail, whatever the row is. Only these may be evaluated earlier
+ * than the query says: {@code 10 / n.x > 1} must not meet a row that an earlier clause removes.
+ */
+final class TotalPredicates {
+    private TotalPredicates() {}
+
+    /**
+     * @param isEntity whether a variable is known to be a node or relationship
+     */
+    static boolean test(Expression condition, Predicate<String> isEntity) {
+        return switch (condition) {
+            case Comparison comparison ->
+                    comparison.terms().stream().allMatch(each -> isValue(each, isEntity));
+            case LabelPredicate(Variable(String name, _), _, _) -> isEntity.test(name);
+            case UnaryOperation(var operator, Expression operand, _) ->
+                    switch (operator) {
+                        case NOT -> test(operand, isEntity);
+                        case IS_NULL, IS_NOT_NULL -> isValue(operand, isEntity);
+                        case NEGATE, PLUS -> false;
+                    };
+            case BinaryOperation(var operator, Expression left, Expression right, _) ->
+                    switch (operator) {
+                        case AND, OR, XOR -> test(left, isEntity) && test(right, isEntity);
+                        case STARTS_WITH, ENDS_WITH, CONTAINS ->
+                                isValue(left, isEntity) && isValue(right, isEntity);
+                        case IN ->
+                                isValue(left, isEntity)
+                                        && (right instanceof ListLiteral
+                                                ? isValue(right, isEntity)
+                                                : isConstant(right));
+                        default -> false;
+                    };
+            default -> false;
+        };
+    }
+
+    private static boolean isValue(Expression value, Predicate<String> isEntity) {
+        return switch (value) {
+            case Variable _ -> true;
+            case PropertyAccess(Variable(String name, _), _, _) -> isEntity.test(name);
+            case ListLiteral(List<Expression> items) ->
+                    items.stream().allMatch(each -> isValue(each, isEntity));
+            default -> isConstant(value);
+        };
+    }
+
+    /** A constant such as {@code date($day)} fails for all rows or for none. */
+    private static boolean isConstant(Expression value) {
+        return ReferencedVariables.of(value).isEmpty()
+                && !ExpressionTree.contains(
+                        value,
+                        each ->
+                                each instanceof Subquery
+                                        || (each instanceof BinaryOperation(var operator, _, _, _)
+                                                && (operator == BinaryOperator.DIVIDE
+                                                        || operator == BinaryOperator.MODULO)));
+    }
+}

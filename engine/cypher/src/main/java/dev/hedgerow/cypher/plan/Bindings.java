@@ -1,0 +1,116 @@
+package dev.hedgerow.cypher.plan;
+
+import dev.hedgerow.cypher.ast.ComparisonOperator;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.operator.Filter;
+import dev.hedgerow.cypher.optimizer.QueryGraph;
+import dev.hedgerow.cypher.optimizer.QueryGraph.Conjunct;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The steps that match a query graph so far, with the variables that they bind. */
+final class Bindings {
+    private final PlanContext context;
+    private final ExpressionCompiler expressions;
+    private final QueryGraph graph;
+    private final PendingPredicates conditions;
+    private final Relationships relationships = new Relationships();
+    private final Set<String> known = new HashSet<>();
+    private final List<Step> steps = new ArrayList<>();
+    private Scope scope;
+
+    /**
+     * @param conjuncts those of the graph that these steps check
+     */
+    Bindings(
+            PlanContext context,
+            ExpressionCompiler expressions,
+            QueryGraph graph,
+            List<Conjunct> conjuncts,
+            Scope scope) {
+        this.context = context;
+        this.expressions = expressions;
+        this.graph = graph;
+        this.conditions = new PendingPredicates(graph, conjuncts);
+        this.scope = scope;
+    }
+
+    QueryGraph graph() {
+        return graph;
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    PendingPredicates conditions() {
+        return conditions;
+    }
+
+    Relationships relationships() {
+        return relationships;
+    }
+
+    boolean isKnown(String variable) {
+        return !graph.introduced().contains(variable) || known.contains(variable);
+    }
+
+    Slot slot(String variable) {
+        return scope.slot(variable);
+    }
+
+    Slot introduce(String variable, Slot.Kind kind) {
+        Slot slot = context.slot(kind);
+        bind(variable, slot);
+        return slot;
+    }
+
+    void bind(String variable, Slot slot) {
+        scope = scope.with(variable, slot);
+        known.add(variable);
+        if (slot.kind() == Slot.Kind.NODE && graph.introduced().contains(variable)) {
+            context.setCandidates(slot, context.statistics().nodes(graph.nodes().get(variable)));
+        }
+    }
+
+    /** Marks a variable as bound that has no slot, because nothing can name it. */
+    void skip(String variable) {
+        known.add(variable);
+    }
+
+    /** Demands that a variable equals what a step has found. */
+    void requireEqual(String variable, Slot found) {
+        String hidden = " found" + found.index();
+        scope = scope.with(hidden, found);
+        conditions.add(
+                new Comparison(
+                        List.of(
+                                new Variable(variable, Position.START),
+                                new Variable(hidden, Position.START)),
+                        List.of(ComparisonOperator.EQUAL),
+                        Position.START));
+    }
+
+    /** Checks all conditions whose variables are known, which keep an estimated number of rows. */
+    void filter(double kept) {
+        List<Expression> ready =
+                conditions.take(variables -> variables.stream().allMatch(this::isKnown));
+        double share =
+                Math.pow(kept / Math.max(context.rows(), 1e-9), 1.0 / Math.max(1, ready.size()));
+        for (Expression condition : ready) {
+            double before = context.rows();
+            context.add(steps, new Filter(expressions.condition(condition, scope)), before * share);
+        }
+    }
+}
