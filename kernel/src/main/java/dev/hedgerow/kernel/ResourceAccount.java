@@ -1,6 +1,7 @@
 package dev.hedgerow.kernel;
 
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,21 @@ public interface ResourceAccount {
     /** Gives up the CPU for something that waits, or that cannot call {@link #checkpoint}. */
     default <T extends @Nullable Object> T offCpu(Supplier<T> work) {
         return work.get();
+    }
+
+    /**
+     * Starts a part of long work on another thread, if a CPU is idle.
+     *
+     * @param helper gets an account of its own, of the same owner, until it returns
+     * @return whether it was started
+     */
+    default boolean fork(Consumer<ResourceAccount> helper) {
+        return false;
+    }
+
+    /** Whether other work waits for a CPU, so that a {@linkplain #fork helper} should return. */
+    default boolean isCpuWanted() {
+        return false;
     }
 
     /** Runs work with this account as the {@linkplain #current current} one. */

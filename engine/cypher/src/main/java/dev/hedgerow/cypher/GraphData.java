@@ -57,6 +57,14 @@ public interface GraphData {
     /** The text that identifies a relationship in every version of the graph. */
     String relationshipId(long relationship);
 
+    /**
+     * A hash of the rough sizes of all types. Versions of one schema that have the same one can
+     * share their plans.
+     */
+    default long statisticsClass() {
+        return 0;
+    }
+
     /** Changes this version; empty when it is read-only. */
     default Optional<GraphWriter> writer() {
         return Optional.empty();

@@ -125,6 +125,8 @@ public final class PreparedQuery {
                     Position.START, "The query or one of its values is nested too deeply.");
         } catch (RuntimeException e) {
             throw CypherError.placed(e, Position.START);
+        } finally {
+            execution.end();
         }
     }
 

@@ -11,8 +11,8 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ResourceAccount;
 
 /**
- * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of the
- * graph within a factor of about ten, because sizes decide about its steps.
+ * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of each
+ * type within a factor of four, because sizes decide about its steps.
  */
 final class PlanCache {
     private static final int PLANS_MAX = 1_000;
@@ -24,7 +24,7 @@ final class PlanCache {
     private final Cache<Key, PreparedQuery> plans =
             Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 
-    private record Key(GraphId graph, int schema, int digits, String text) {}
+    private record Key(GraphId graph, int schema, long statistics, String text) {}
 
     PlanCache(Cypher cypher) {
         this.cypher = cypher;
@@ -39,8 +39,9 @@ final class PlanCache {
         if (version.schema().version() == MergedVersion.PRIVATE_SCHEMA) {
             return cypher.prepare(text, version.data(), deadline, account);
         }
-        int digits = Long.toString(version.count()).length();
-        var key = new Key(graph, version.schema().version(), digits, text);
+
+        var key =
+                new Key(graph, version.schema().version(), version.data().statisticsClass(), text);
         PreparedQuery plan = plans.getIfPresent(key);
         if (plan == null) {
             plan = cypher.prepare(text, version.data(), deadline, account);

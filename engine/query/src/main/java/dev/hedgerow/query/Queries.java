@@ -77,7 +77,9 @@ public final class Queries {
         this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
-        this.scheduler = new WorkScheduler(clock, settings.parallel(), settings.workingBytes());
+        this.scheduler =
+                new WorkScheduler(
+                        clock, environment.threads(), settings.parallel(), settings.workingBytes());
         this.executor =
                 new QueryExecutor(versions, releases, running, slow, scheduler, environment);
     }

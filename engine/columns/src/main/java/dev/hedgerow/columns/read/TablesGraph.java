@@ -2,6 +2,7 @@ package dev.hedgerow.columns.read;
 
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.EdgeTable;
+import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.cypher.GraphData;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +79,14 @@ public final class TablesGraph implements GraphData {
     @Override
     public GraphVocabulary vocabulary() {
         return vocabulary;
+    }
+
+    /** It changes when a type grows or shrinks past a power of four. */
+    @Override
+    public long statisticsClass() {
+        return Stream.<EntityTable>concat(tables.nodes().stream(), tables.edges().stream())
+                .mapToLong(each -> Integer.numberOfLeadingZeros(each.rows().count()) / 2)
+                .reduce(0, (hash, magnitude) -> 31 * hash + magnitude);
     }
 
     @Override

@@ -266,7 +266,11 @@ final class JoinQuery implements GeneratedQuery {
                     case 3 -> List.of(node + ".id", node + ".t", "count(*)");
                     case 4 -> List.of("count(DISTINCT " + node + ")", "min(" + other + ".w)");
                     case 5 -> List.of("DISTINCT " + node + ".id", other + ".id");
-                    case 6 -> List.of(node + ".t", other + ".w", "sum(" + other + ".id)");
+                    case 6 ->
+                            List.of(
+                                    node + ".t",
+                                    other + ".w",
+                                    choices.of(List.of("sum(", "avg(")) + other + ".v)");
                     case 7 -> nodes.keySet().stream().map(each -> each + ".id").toList();
                     default -> {
                         ordered = true;

@@ -1,7 +1,9 @@
 package dev.hedgerow.columns.reference;
 
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.IdleCpus;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -77,7 +79,11 @@ final class ResultComparison {
             prepared.run(
                     data,
                     nullable(RandomQuery.parameters()),
-                    LIMITS,
+                    new QueryLimits(
+                            LIMITS.timeout(),
+                            LIMITS.maxBytes(),
+                            new Cancellation(),
+                            new IdleCpus(2)),
                     values -> rows.add(text(values, kinds)));
         } catch (HedgerowException e) {
             return List.of("error: " + e.getMessage());

@@ -41,13 +41,14 @@ class RewritesTest {
                     "ExpandInto",
                     "CountNeighbours",
                     "PartialAggregate",
-                    "BreadthFirstExpand");
+                    "BreadthFirstExpand",
+                    "Parallel");
 
     @Test
     void smallGraphsGetEveryOperator(@TempDir Path folder) {
         Environment environment = Environment.system();
         try (Store store = Stores.open(folder, environment)) {
-            assertThat(compare(store, Seeds.next(), Scale.of(30), 200, 6)).containsAll(OPERATORS);
+            assertThat(compare(store, Seeds.next(), Scale.of(120), 150, 6)).containsAll(OPERATORS);
         }
     }
 

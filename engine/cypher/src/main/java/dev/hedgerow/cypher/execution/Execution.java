@@ -1,12 +1,16 @@
 package dev.hedgerow.cypher.execution;
 
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.RegularExpressions;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +29,8 @@ public final class Execution {
     private final @Nullable SubqueryRun[] subqueries;
     private final @Nullable ValueVector[] vectors;
     private final @Nullable Object[] values;
+    private final PlanLayout layout;
+    private final List<Runnable> stops = new ArrayList<>();
     private @Nullable Batch constants;
     private @Nullable Profile profile;
     private @Nullable GraphWriter writer;
@@ -40,12 +46,39 @@ public final class Execution {
         this.graph = graph;
         this.parameters = parameters;
         this.context = context;
+        this.layout = layout;
         this.slots = layout.slots();
         this.properties = layout.properties();
         this.readers = new PropertyReader[properties.size()];
         this.subqueries = new SubqueryRun[layout.subqueries()];
         this.vectors = new ValueVector[layout.vectors()];
         this.values = new Object[layout.constants()];
+    }
+
+    /** An execution of the same query for another thread, which must not be a write. */
+    public Execution forHelper(ResourceAccount account, Cancellation stop) {
+        Budget own = budget().forHelper(account, stop);
+        var call =
+                new CallContext(
+                        own,
+                        context.clock(),
+                        context.now(),
+                        context.random(),
+                        new RegularExpressions(own));
+        return new Execution(graph, parameters, call, layout);
+    }
+
+    /** Registers what stops the helpers of an operator when the query ends, however it ends. */
+    public void onEnd(Runnable stop) {
+        stops.add(stop);
+    }
+
+    public void end() {
+        stops.forEach(Runnable::run);
+    }
+
+    public boolean isProfiled() {
+        return profile != null;
     }
 
     /** Measures each step from now on. */
@@ -89,7 +122,7 @@ public final class Execution {
     }
 
     /** A batch for rows that an operator keeps and whose memory it counts itself. */
-    Batch storage(int capacity) {
+    public Batch storage(int capacity) {
         return new Batch(slots.size(), capacity, _ -> {});
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.ValueSizes;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
@@ -43,6 +44,28 @@ public final class SlotSet {
         for (int slot : values) {
             to.values(slot)[at] = from.values(slot)[row];
         }
+    }
+
+    /** Copies all rows. */
+    public void copyAll(Batch from, Batch to) {
+        for (int slot : entities) {
+            System.arraycopy(from.entities(slot), 0, to.entities(slot), 0, from.size());
+        }
+        for (int slot : values) {
+            System.arraycopy(from.values(slot), 0, to.values(slot), 0, from.size());
+        }
+        to.setSize(from.size());
+    }
+
+    /** Approximate bytes of all rows. */
+    public long bytes(Batch batch) {
+        long bytes = 8L * entities.length * batch.size();
+        for (int slot : values) {
+            for (int row = 0; row < batch.size(); row++) {
+                bytes += ValueSizes.of(batch.values(slot)[row]);
+            }
+        }
+        return bytes;
     }
 
     /** Copies one row into some consecutive rows. */
@@ -104,7 +127,7 @@ public final class SlotSet {
     public long bytes(Batch batch, int row) {
         long bytes = 8L * entities.length;
         for (int slot : values) {
-            bytes += dev.hedgerow.cypher.ValueSizes.of(batch.values(slot)[row]);
+            bytes += ValueSizes.of(batch.values(slot)[row]);
         }
         return bytes;
     }

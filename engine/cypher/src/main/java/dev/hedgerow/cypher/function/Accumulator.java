@@ -16,4 +16,13 @@ public interface Accumulator {
     }
 
     @Nullable Object result();
+
+    /**
+     * What another accumulator of the same aggregate can {@link #add(Object)} in place of the
+     * values of this one; null if there were none. Only for {@link Accumulators#isDecomposable}
+     * aggregates.
+     */
+    default @Nullable Object partial() {
+        return result();
+    }
 }

@@ -15,6 +15,8 @@ import dev.hedgerow.cypher.value.ValueIds;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The accumulators of the aggregates. */
@@ -65,6 +67,11 @@ public final class Accumulators {
                     default -> throw new IllegalArgumentException(name);
                 };
         return distinct ? new Unique(accumulator, memory) : accumulator;
+    }
+
+    /** Whether parts of a group can be aggregated separately. The counts of parts are summed. */
+    public static boolean isDecomposable(String name) {
+        return Set.of("count", "sum", "avg", "min", "max").contains(name);
     }
 
     private static double fraction(@Nullable Object parameter) {
@@ -150,8 +157,16 @@ public final class Accumulators {
         /** The sum of integers that is not in {@link #sum} yet. */
         private long integers;
 
+        private boolean isEmpty = true;
+
+        @Override
+        public @Nullable Object partial() {
+            return isEmpty ? null : result();
+        }
+
         @Override
         public void add(long value) {
+            isEmpty = false;
             long next = integers + value;
             boolean overflow = ((integers ^ next) & (value ^ next)) < 0;
             if (overflow || !(sum instanceof Long)) {
@@ -171,6 +186,7 @@ public final class Accumulators {
 
         @Override
         public void add(Object value) {
+            isEmpty = false;
             addIntegers();
             if (value instanceof DurationValue duration) {
                 if (!(sum instanceof DurationValue) && !sum.equals(0L)) {
@@ -197,7 +213,18 @@ public final class Accumulators {
         private long count;
 
         @Override
+        public Object partial() {
+            return this;
+        }
+
+        @Override
         public void add(Object value) {
+            if (value instanceof Average part) {
+                count += part.count;
+                floats += part.floats;
+                Optional.ofNullable(part.sum.partial()).ifPresent(sum::add);
+                return;
+            }
             count++;
             if (value instanceof Long || value instanceof Double) {
                 floats += ((Number) value).doubleValue();

@@ -162,7 +162,7 @@ public record Aggregate(List<Key> keys, List<Call> calls, @Nullable Slot weight,
                 keys.copy(first.batch(returned + i), RowBuffer.row(returned + i), out, i);
             }
             for (GroupResults each : results) {
-                each.write(returned, size, out);
+                each.write(returned, size, out, step.isPartial());
             }
             returned += size;
             out.setSize(size);

@@ -122,7 +122,7 @@ final class GroupResults {
     }
 
     /** Writes the results of some consecutive groups into the first rows of a batch. */
-    void write(int first, int size, Batch out) {
+    void write(int first, int size, Batch out, boolean isPartial) {
         int slot = call.result().index();
         if (call.result().isEntity()) {
             System.arraycopy(counts, first, out.entities(slot), 0, size);
@@ -130,7 +130,12 @@ final class GroupResults {
         }
         @Nullable Object[] column = out.values(slot);
         for (int i = 0; i < size; i++) {
-            column[i] = isCount ? (Object) counts[first + i] : accumulators[first + i].result();
+            column[i] =
+                    isCount
+                            ? (Object) counts[first + i]
+                            : isPartial
+                                    ? accumulators[first + i].partial()
+                                    : accumulators[first + i].result();
         }
     }
 }

@@ -98,6 +98,11 @@ public final class Statistics {
                 });
     }
 
+    /** About how many different values a property of some nodes has. */
+    public double distinct(NodeSet nodes, String property) {
+        return sample(nodes, true, property).distinct();
+    }
+
     private static Object shortened(Object value) {
         return switch (value) {
             case String text when text.length() > TEXT_MAX -> text.substring(0, TEXT_MAX);

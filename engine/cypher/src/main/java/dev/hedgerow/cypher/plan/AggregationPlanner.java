@@ -152,8 +152,7 @@ final class AggregationPlanner {
                 slot = context.slot(Slot.Kind.VALUE);
                 compiled.add(new GroupTable.Key(slot, expressions.compile(key.getKey(), scope)));
             }
-            NodeSet nodes = context.candidates(slot);
-            groups *= nodes == null ? Math.sqrt(context.rows()) : (double) nodes.size();
+            groups *= distinct(key.getKey());
             grouped = grouped.with(key.getValue().name(), slot);
         }
         var calls = new ArrayList<Aggregate.Call>();
@@ -174,6 +173,21 @@ final class AggregationPlanner {
                 new Aggregate(compiled, calls, weight, false),
                 Math.max(1, Math.min(groups, context.rows())));
         return grouped;
+    }
+
+    /** About how many different values a grouping key has. */
+    private double distinct(Expression key) {
+        Expression entity = key instanceof PropertyAccess access ? access.target() : key;
+        NodeSet nodes =
+                entity instanceof Variable(String name, _)
+                        ? context.candidates(scope.slot(name))
+                        : null;
+        if (nodes == null) {
+            return Math.cbrt(context.rows());
+        }
+        return key instanceof PropertyAccess access
+                ? context.statistics().distinct(nodes, access.property())
+                : (double) nodes.size();
     }
 
     private Aggregate.Call call(Expression aggregate, Slot slot, List<Step> steps) {

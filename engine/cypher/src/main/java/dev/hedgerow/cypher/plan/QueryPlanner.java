@@ -64,13 +64,13 @@ public final class QueryPlanner {
      */
     public static Planned plan(Query query, GraphData graph, Procedures procedures, Budget budget) {
         var planner = new QueryPlanner(graph, procedures, budget);
-        QueryPlan plan = planner.plan(query, Scope.EMPTY);
+        QueryPlan plan = planner.plan(query, _ -> Scope.EMPTY, false, true);
         return new Planned(plan, planner.context.layout());
     }
 
     /** Plans a query, or a subquery that imports some variables. */
     QueryPlan plan(Query query, Scope outer) {
-        return plan(query, _ -> outer.imported(), false);
+        return plan(query, _ -> outer.imported(), false, false);
     }
 
     /**
@@ -105,8 +105,10 @@ public final class QueryPlanner {
      * @param outer the variables that a part can use from the beginning
      * @param separate whether the columns need slots of their own, although they are variables from
      *     outside; then they can be null when the variables are not
+     * @param isOutermost whether it runs once, so that its scans can be parallel
      */
-    private QueryPlan plan(Query query, Function<Query.Part, Scope> outer, boolean separate) {
+    private QueryPlan plan(
+            Query query, Function<Query.Part, Scope> outer, boolean separate, boolean isOutermost) {
         double input = context.rows();
         var parts = new ArrayList<Part>();
         for (Query.Part part : query.parts()) {
@@ -121,13 +123,23 @@ public final class QueryPlanner {
                             .map(each -> new Column(each.name(), context.slot(Slot.Kind.VALUE)))
                             .toList();
         }
+        boolean isParallel =
+                isOutermost
+                        && parts.stream()
+                                .flatMap(each -> each.steps().stream())
+                                .noneMatch(Step::isUpdate);
         var pipelines = new ArrayList<Pipeline>();
         for (Part part : parts) {
             if (copied && !columns.isEmpty()) {
                 part.steps().add(copy(part.columns(), columns));
             }
             List<Slot> outputs = columns.stream().map(Column::slot).toList();
-            pipelines.add(context.pipeline(part.steps(), outputs, input));
+
+            List<Step> steps =
+                    isParallel
+                            ? new ParallelPlanner(context).plan(part.steps(), outputs)
+                            : part.steps();
+            pipelines.add(context.pipeline(steps, outputs, input));
         }
         return new QueryPlan(pipelines, query.distinct(), columns);
     }
@@ -310,7 +322,8 @@ public final class QueryPlanner {
                                 call.scope() == null && SubqueryImports.isFirst(part)
                                         ? scope.local()
                                         : (call.importsAll() ? scope : imported).imported(),
-                        call.optional());
+                        call.optional(),
+                        false);
         if (plan.isUpdate()) {
             steps.add(new ReadAll());
         }

@@ -57,6 +57,19 @@ public final class Budget {
         this.cancellation = cancellation;
     }
 
+    /**
+     * The budget of another thread of the same query.
+     *
+     * @param stop ends its work; the thread that started it watches the query's own cancellation
+     */
+    public Budget forHelper(ResourceAccount own, Cancellation stop) {
+        return new Budget(clock, deadline, bytesMax, stop, own);
+    }
+
+    public ResourceAccount account() {
+        return account;
+    }
+
     /** Counts a small piece of work and checks the deadline from time to time. */
     public void step() {
         if (++steps >= STEPS) {

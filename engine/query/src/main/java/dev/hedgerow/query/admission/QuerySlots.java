@@ -52,6 +52,18 @@ final class QuerySlots {
         return waiters == 0 ? Duration.ZERO : Duration.ofNanos(clock.nanos() - progressAt);
     }
 
+    /** Takes a slot if one is free. */
+    boolean tryEnter() {
+        lock.lock();
+        try {
+            boolean isFree = free > 0;
+            free -= isFree ? 1 : 0;
+            return isFree;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Waits for a slot.
      *

@@ -4,7 +4,10 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Threads;
 import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +23,17 @@ public final class WorkScheduler {
     private static final long STEP_BYTES = 64 << 10;
 
     private final Clock clock;
+    private final Threads threads;
+    private final LongAdder helpers = new LongAdder();
     private final QuerySlots slots;
     private final MemoryPool pool;
 
     /**
      * @param bytes the working memory of all owners together
      */
-    public WorkScheduler(Clock clock, int slots, long bytes) {
+    public WorkScheduler(Clock clock, Threads threads, int slots, long bytes) {
         this.clock = clock;
+        this.threads = threads;
         this.slots = new QuerySlots(clock, slots);
         this.pool = new MemoryPool(bytes);
     }
@@ -78,6 +84,11 @@ public final class WorkScheduler {
         return slots.waiting();
     }
 
+    /** How many helpers long queries have started on idle CPUs. */
+    public long helpers() {
+        return helpers.sum();
+    }
+
     /** For how long work has waited without any of it getting a slot. */
     public Duration stalled() {
         return slots.stalled();
@@ -88,6 +99,10 @@ public final class WorkScheduler {
         private final String graph;
         private final Deadline deadline;
         private boolean hasSlot;
+
+        /** Whether it has used up a time slice. Shorter work is not worth a second thread. */
+        private boolean isLong;
+
         private long sliceBegan;
         private long needed;
         private long taken;
@@ -141,6 +156,7 @@ public final class WorkScheduler {
             if (!hasSlot || clock.nanos() - sliceBegan < SLICE_NANOS) {
                 return;
             }
+            isLong = true;
             if (slots.waiting() > 0) {
                 leave();
                 enter(true);
@@ -149,6 +165,33 @@ public final class WorkScheduler {
                 Thread.yield();
                 sliceBegan = clock.nanos();
             }
+        }
+
+        @Override
+        public boolean fork(Consumer<ResourceAccount> helper) {
+            if (!isLong || !slots.tryEnter()) {
+                return false;
+            }
+            var account = new Account(owner, graph, deadline);
+            account.hasSlot = true;
+            account.sliceBegan = clock.nanos();
+            helpers.increment();
+            var _ =
+                    threads.start(
+                            "query-helper",
+                            () ->
+                                    run(
+                                            account,
+                                            own -> {
+                                                helper.accept(own);
+                                                return true;
+                                            }));
+            return true;
+        }
+
+        @Override
+        public boolean isCpuWanted() {
+            return slots.waiting() > 0;
         }
 
         @Override

@@ -8,10 +8,13 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +24,8 @@ class WorkSchedulerTest {
     private static final long MIB = 1 << 20;
 
     private final Clock clock = Environment.system().clock();
-    private final WorkScheduler scheduler = new WorkScheduler(clock, 1, 64 * MIB);
+    private final WorkScheduler scheduler =
+            new WorkScheduler(clock, Environment.system().threads(), 1, 64 * MIB);
 
     private Deadline minute() {
         return clock.deadline(Duration.ofMinutes(1));
@@ -111,5 +115,39 @@ class WorkSchedulerTest {
                 });
 
         assertThat(scheduler.used()).isZero();
+    }
+
+    @Test
+    void onlyLongWorkGetsAHelperAndOnlyOnAnIdleCpu() {
+        var two = new WorkScheduler(clock, Environment.system().threads(), 2, 64 * MIB);
+        var release = new CompletableFuture<Boolean>();
+        Consumer<ResourceAccount> helper =
+                own -> {
+                    own.reserve(MIB);
+                    release.join();
+                };
+        var _ =
+                two.run(
+                        "a",
+                        "",
+                        minute(),
+                        account -> {
+                            assertThat(account.fork(helper)).isFalse();
+                            while (!account.fork(helper)) {
+                                account.checkpoint();
+                            }
+                            assertThat(account.fork(helper)).isFalse();
+                            while (two.used() == 0) {
+                                account.checkpoint();
+                            }
+                            return release.complete(true);
+                        });
+        while (two.used() > 0) {
+            Thread.onSpinWait();
+        }
+        // both slots are free again
+        boolean nested = two.run("a", "", minute(), _ -> two.run("b", "", minute(), _ -> true));
+        assertThat(nested).isTrue();
+        assertThat(two.helpers()).isEqualTo(1);
     }
 }
