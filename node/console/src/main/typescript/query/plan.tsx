@@ -1,4 +1,4 @@
-/** The steps of a query, with the rows and the time of each if the query was profiled. */
+/** The steps of a query, with their estimates, and their rows and time if the query was profiled. */
 import { useQuery } from "@tanstack/react-query";
 import { Gauge } from "lucide-react";
 import { useState } from "react";
@@ -13,17 +13,19 @@ interface PlanStep {
     step: string;
     indent: number;
     details: string;
+    estimated: number | null;
     rows: number | null;
     ms: number | null;
 }
 
 const stepOf = (row: Json[]): PlanStep => {
-    const [step, details, rows, ms] = row;
+    const [step, details, estimated, rows, ms] = row;
     const text = String(step);
     return {
         step: text.trim(),
         indent: text.length - text.trimStart().length,
         details: String(details),
+        estimated: typeof estimated === "number" ? estimated : null,
         rows: typeof rows === "number" ? rows : null,
         ms: typeof ms === "number" ? ms : null,
     };
@@ -63,6 +65,9 @@ function Steps({ steps }: { steps: PlanStep[] }) {
                 <tr>
                     <th scope="col">Step</th>
                     <th scope="col">Details</th>
+                    <th scope="col" className="number">
+                        Estimated rows
+                    </th>
                     {measured && (
                         <>
                             <th scope="col" className="number">
@@ -84,6 +89,7 @@ function Steps({ steps }: { steps: PlanStep[] }) {
                         <td className="wide">
                             <code>{each.details}</code>
                         </td>
+                        <td className="number">{each.estimated === null ? "" : count(each.estimated)}</td>
                         {measured && (
                             <>
                                 <td className="number">{each.rows === null ? "" : count(each.rows)}</td>

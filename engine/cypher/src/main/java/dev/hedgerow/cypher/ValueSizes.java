@@ -15,10 +15,17 @@ public final class ValueSizes {
 
     /** The bytes of a value with the reference to it; large lists are estimated by their begin. */
     public static long of(@Nullable Object value) {
+        // a switch over types is slow for the most frequent ones
+        if (value instanceof String text) {
+            return REFERENCE + 2 * OBJECT + text.length();
+        }
+        if (value instanceof Long) {
+            return REFERENCE + OBJECT;
+        }
         return switch (value) {
             case null -> REFERENCE;
             case Boolean _ -> REFERENCE;
-            case String text -> REFERENCE + 2 * OBJECT + text.length();
+
             case RangeList _ -> REFERENCE + 2 * OBJECT;
             case Container container -> REFERENCE + 2 * OBJECT + container.bytes();
             case PathValue path -> REFERENCE + OBJECT + 64L * path.nodes().size();

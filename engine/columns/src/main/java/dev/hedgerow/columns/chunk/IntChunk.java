@@ -30,6 +30,20 @@ public final class IntChunk extends Chunk {
         return values[row];
     }
 
+    /**
+     * Reads the numbers of entities from an index on, for as long as they are in this chunk.
+     *
+     * @return the index of the first entity that is not
+     */
+    public int read(long[] entities, int from, int count, long[] into) {
+        long chunk = entities[from] >> SHIFT;
+        int i = from;
+        for (; i < count && entities[i] >> SHIFT == chunk; i++) {
+            into[i] = values[(int) entities[i] & MASK];
+        }
+        return i;
+    }
+
     @Override
     long arrayBytes() {
         return 4L * values.length;

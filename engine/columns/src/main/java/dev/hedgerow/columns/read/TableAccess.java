@@ -4,6 +4,7 @@ import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.columns.table.SortedRows;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.ValueRange;
@@ -103,7 +104,8 @@ record TableAccess(EntityTable table, long base) {
 
             @Override
             public int next(long[] entities) {
-                int size = table.rows().size();
+                Rows rows = table.rows();
+                int size = rows.size();
                 int count = 0;
                 while (row < size && count < entities.length) {
                     int end = Math.min(size, (row | Chunk.MASK) + 1);
@@ -111,11 +113,9 @@ record TableAccess(EntityTable table, long base) {
                         checkpoint.run();
                         row = end;
                     }
-                    for (; row < end && count < entities.length; row++) {
-                        if (table.rows().exists(row)) {
-                            entities[count++] = base | row;
-                        }
-                    }
+                    int first = row;
+                    row = Math.min(end, row + entities.length - count);
+                    count = rows.scan(first, row, base, entities, count);
                 }
                 return count;
             }

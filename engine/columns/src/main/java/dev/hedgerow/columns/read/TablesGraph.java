@@ -133,6 +133,13 @@ public final class TablesGraph implements GraphData {
 
         /** The column of some entities if all have the same type, else null. */
         private @Nullable Column column(long[] entities, int count) {
+            long differing = 0;
+            for (int i = 0; i < count; i++) {
+                differing |= entities[i] ^ entities[0];
+            }
+            if (count > 0 && entities[0] != NONE && place(differing) == 0) {
+                return columns[place(entities[0])];
+            }
             int type = -1;
             for (int i = 0; i < count; i++) {
                 if (entities[i] != NONE && place(entities[i]) != type) {

@@ -147,26 +147,22 @@ public final class Column {
 
     private void readIntegers(long[] entities, int count, ValueVector into) {
         long[] values = into.integers();
-        Chunk chunk = null;
-        int number = -1;
-        for (int i = 0; i < count; i++) {
-            int row = (int) entities[i];
+        for (int i = 0; i < count; ) {
             if (entities[i] < 0) {
-                into.setNull(i);
+                into.setNull(i++);
                 continue;
             }
-            if (chunk == null || row >>> Chunk.SHIFT != number) {
-                number = row >>> Chunk.SHIFT;
-                chunk = chunk(row);
+            Chunk chunk = chunk((int) entities[i]);
+            int end =
+                    chunk instanceof IntChunk small
+                            ? small.read(entities, i, count, values)
+                            : ((LongChunk) chunk).read(entities, i, count, values);
+            for (; chunk.hasNulls() && i < end; i++) {
+                if (chunk.isNull((int) entities[i] & Chunk.MASK)) {
+                    into.setNull(i);
+                }
             }
-            int place = row & Chunk.MASK;
-            if (chunk.hasNulls() && chunk.isNull(place)) {
-                into.setNull(i);
-            } else if (chunk instanceof IntChunk integers) {
-                values[i] = integers.number(place);
-            } else if (chunk instanceof LongChunk integers) {
-                values[i] = integers.number(place);
-            }
+            i = end;
         }
     }
 

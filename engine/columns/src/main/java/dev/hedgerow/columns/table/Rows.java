@@ -86,20 +86,17 @@ public record Rows(int size, int deleted, Paged<long[]> bits) {
     /**
      * Writes the numbers of existing rows.
      *
-     * @param from the first row to look at
      * @param base added to each number
-     * @return the row to continue with, or -1 when there are no more; the count is in {@code
-     *     count[0]}
+     * @param at the first index to write; there is room for all rows from {@code from} to before
+     *     {@code to}
+     * @return the index after the last number
      */
-    public int scan(int from, long[] into, long base, int[] count) {
-        int found = 0;
-        int row = from;
-        for (; row < size && found < into.length; row++) {
-            if (exists(row)) {
-                into[found++] = base | row;
-            }
+    public int scan(int from, int to, long base, long[] into, int at) {
+        int next = at;
+        for (int row = from; row < to; row++) {
+            into[next] = base | row;
+            next += exists(row) ? 1 : 0;
         }
-        count[0] = found;
-        return row < size ? row : -1;
+        return next;
     }
 }

@@ -290,7 +290,7 @@ final class JoinQuery implements GeneratedQuery {
                             .formatted(
                                     choices.oneIn(2) ? " DESC" : "",
                                     choices.below(2),
-                                    choices.of(List.of(1, 3, 70, 0))));
+                                    choices.of(List.of(1, 3, 63, 70, 0))));
         }
     }
 }

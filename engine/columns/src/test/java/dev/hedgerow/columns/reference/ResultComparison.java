@@ -44,7 +44,11 @@ final class ResultComparison {
     }
 
     /** What both returned; {@code skipped} when the reference needs too much time. */
-    record Outcome(List<String> engine, List<String> reference, boolean skipped) {
+    record Outcome(
+            List<String> engine,
+            List<String> reference,
+            boolean skipped,
+            List<List<@Nullable Object>> plan) {
         boolean isEqual() {
             return engine.equals(reference);
         }
@@ -65,15 +69,21 @@ final class ResultComparison {
         try {
             reference = reference(query, plain, mistakes);
         } catch (Interpreter.TooLarge _) {
-            return new Outcome(List.of(), List.of(), true);
+            return new Outcome(List.of(), List.of(), true, List.of());
         }
-        return new Outcome(engine(query, planned, data), reference, false);
+        var plan = new ArrayList<List<@Nullable Object>>();
+        return new Outcome(engine(query, planned, data, plan), reference, false, plan);
     }
 
-    private List<String> engine(GeneratedQuery query, GraphData planned, GraphData data) {
+    private List<String> engine(
+            GeneratedQuery query,
+            GraphData planned,
+            GraphData data,
+            List<List<@Nullable Object>> plan) {
         var rows = new ArrayList<String>();
         try {
             PreparedQuery prepared = cypher.prepare(query.text(), planned);
+            plan.addAll(prepared.plan());
             List<GeneratedType> kinds =
                     prepared.columns().stream().map(query.columns()::get).toList();
             prepared.run(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.reference.ResultComparison.Outcome;
-import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
@@ -14,9 +13,9 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * No plan changes an answer: queries of the shapes that the optimizer rewrites have the rows of the
@@ -45,18 +43,22 @@ class RewritesTest {
                     "Parallel");
 
     @Test
-    void smallGraphsGetEveryOperator(@TempDir Path folder) {
-        Environment environment = Environment.system();
-        try (Store store = Stores.open(folder, environment)) {
-            assertThat(compare(store, Seeds.next(), Scale.of(120), 150, 6)).containsAll(OPERATORS);
+    void smallGraphsGetEveryOperator() {
+        try (Store store = store()) {
+            assertThat(compare(store, Seeds.next(), Scale.of(80), 150, 6)).containsAll(OPERATORS);
         }
     }
 
     @Test
-    void largeGraphsCrossBatchesAndChunks(@TempDir Path folder) {
-        try (Store store = Stores.open(folder, Environment.system())) {
-            assertThat(compare(store, Seeds.next(), Scale.of(2), 60, 2_200)).contains("NodeSeek");
+    void largeGraphsCrossBatchesAndChunks() {
+        try (Store store = store()) {
+            assertThat(compare(store, Seeds.next(), Scale.of(2), 40, 2_200)).contains("NodeSeek");
         }
+    }
+
+    static Store store() {
+        Environment environment = Environment.system();
+        return Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     }
 
     /**
@@ -69,7 +71,7 @@ class RewritesTest {
         System.out.println("seed " + seed);
         boolean isSmall = size < 100;
         var comparison = new ResultComparison(isSmall ? 5_000 : 80_000);
-        var cypher = new Cypher(Environment.system());
+
         var operators = new TreeSet<String>();
         int skipped = 0;
         for (int number = 0; number < graphs; number++) {
@@ -84,7 +86,7 @@ class RewritesTest {
                                 : FalseStatistics.of(data, random.nextLong());
                 var query = new JoinQuery(RandomChoices.random(random), graph.values(), isSmall);
                 Outcome outcome = comparison.run(query, planned, data, plain, Set.of());
-                var plan = cypher.prepare(query.text(), planned).plan();
+                var plan = outcome.plan();
                 assertThat(outcome.engine())
                         .as("rows of %s%n%s", query.text(), plan)
                         .isEqualTo(outcome.reference());

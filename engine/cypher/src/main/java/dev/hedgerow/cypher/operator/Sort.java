@@ -10,11 +10,9 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.value.Comparisons;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,7 @@ public record Sort(
         @Nullable CompiledExpression limit,
         boolean isPresorted)
         implements Step {
-    private static final int PRUNED_MIN = 4_096;
+    private static final int PRUNED_MIN = 512;
 
     public Sort {
         keys = List.copyOf(keys);
@@ -65,10 +63,11 @@ public record Sort(
         private final Operator input;
         private final SlotSet carried;
         private final SlotSet kept;
+        private final RowOrder comparator;
         private final Execution execution;
         private Batch out;
         private RowBuffer rows;
-        private List<Integer> order = List.of();
+        private int[] order = {};
         private int returned;
         private boolean sorted;
 
@@ -81,6 +80,7 @@ public record Sort(
             this.carried = carried;
             this.kept = carried.plus(step.keys().stream().map(Key::slot).toList());
             this.execution = execution;
+            this.comparator = new RowOrder(step.keys(), execution.budget());
             this.out = execution.batch();
             this.rows = new RowBuffer(execution, kept);
         }
@@ -90,7 +90,7 @@ public record Sort(
             input.open();
             rows.clear();
             last = -1;
-            order = List.of();
+            order = new int[0];
             returned = 0;
             sorted = false;
         }
@@ -102,9 +102,9 @@ public record Sort(
                 read();
             }
             out = execution.next(out);
-            int size = Math.min(out.capacity(), order.size() - returned);
+            int size = Math.min(out.capacity(), order.length - returned);
             for (int i = 0; i < size; i++) {
-                int number = order.get(returned++);
+                int number = order[returned++];
                 carried.copy(rows.batch(number), RowBuffer.row(number), out, i);
             }
             out.setSize(size);
@@ -119,7 +119,8 @@ public record Sort(
                 execution.budget().check();
                 for (int row = 0; row < batch.size(); row++) {
                     if (last < 0
-                            || compare(batch, row, rows.batch(last), RowBuffer.row(last)) < 0) {
+                            || comparator.compare(batch, row, rows.batch(last), RowBuffer.row(last))
+                                    < 0) {
                         rows.add(batch, row);
                     }
                 }
@@ -143,13 +144,9 @@ public record Sort(
                             != 0;
         }
 
-        private List<Integer> sorted(long most) {
-            List<Integer> numbers =
-                    IntStream.range(0, rows.size())
-                            .boxed()
-                            .collect(ArrayList::new, List::add, List::addAll);
-            numbers.sort(comparator());
-            return most < numbers.size() ? numbers.subList(0, (int) most) : numbers;
+        private int[] sorted(long most) {
+            int[] numbers = comparator.sorted(rows);
+            return most < numbers.length ? Arrays.copyOf(numbers, (int) most) : numbers;
         }
 
         /** Keeps only the first rows in the order of the keys. */
@@ -161,38 +158,6 @@ public record Sort(
             rows.clear();
             rows = first;
             last = most - 1;
-        }
-
-        private Comparator<Integer> comparator() {
-            return (left, right) ->
-                    compare(
-                            rows.batch(left),
-                            RowBuffer.row(left),
-                            rows.batch(right),
-                            RowBuffer.row(right));
-        }
-
-        private int compare(Batch first, int left, Batch second, int right) {
-            execution.budget().step();
-            for (Key key : step.keys()) {
-                int index = key.slot().index();
-                int compared;
-                if (key.slot().isEntity()) {
-                    // null comes last, as for other values
-                    compared =
-                            Long.compareUnsigned(
-                                    first.entities(index)[left], second.entities(index)[right]);
-                } else {
-                    execution.budget().visit(first.values(index)[left]);
-                    compared =
-                            Comparisons.order(
-                                    first.values(index)[left], second.values(index)[right]);
-                }
-                if (compared != 0) {
-                    return key.descending() ? -compared : compared;
-                }
-            }
-            return 0;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.parallel;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.Operator;
@@ -225,7 +226,7 @@ public record Exchange(MorselScan scan, QueryPlan lane, int rows) implements Ste
         /** Works on morsels until the query ends, or until other work waits for the CPU. */
         private void help(ResourceAccount account) {
             Lane helper = null;
-            Throwable failure = null;
+            RuntimeException failure = null;
             try {
                 helper = new Lane(execution.forHelper(account, stop), queue);
                 boolean works = true;
@@ -242,18 +243,18 @@ public record Exchange(MorselScan scan, QueryPlan lane, int rows) implements Ste
                         waiting.decrementAndGet();
                     }
                 }
-            } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            } catch (RuntimeException e) {
                 failure = e;
+            } catch (StackOverflowError _) {
+                failure =
+                        CypherError.UNSUPPORTED.of(
+                                "The query or one of its values is nested too deeply.");
             } finally {
                 helpers.decrementAndGet();
             }
             // without a morsel, the query goes on as if this helper had not begun
             if (failure != null && helper != null && helper.current != null) {
-                queue.complete(
-                        helper.current,
-                        failure instanceof RuntimeException e
-                                ? e
-                                : new IllegalStateException(failure));
+                queue.complete(helper.current, failure);
             }
         }
     }

@@ -42,6 +42,9 @@ final class AggregationPlanner {
     /** Grouping keys that another key determines, with their expressions over the groups. */
     private final Map<Expression, Expression> dependents = new HashMap<>();
 
+    /** Nodes that are keys although the query does not say so, and so must not name them. */
+    private final Set<String> implied = new HashSet<>();
+
     private final Map<Expression, Variable> aggregates = new LinkedHashMap<>();
 
     AggregationPlanner(PlanContext context, ExpressionCompiler expressions, Scope scope) {
@@ -66,6 +69,7 @@ final class AggregationPlanner {
             if (items.contains(variable(name)) || (nodes != null && nodes.isKey(names))) {
                 Variable node =
                         keys.computeIfAbsent(variable(name), _ -> variable(" key" + keys.size()));
+                implied.add(name);
                 if (scope.slot(name).isEntity()) {
                     names.forEach(each ->
                             dependents.put(
@@ -80,6 +84,9 @@ final class AggregationPlanner {
     void addKey(Expression expression) {
         if (dependents.containsKey(expression)) {
             return;
+        }
+        if (expression instanceof Variable(String name, _)) {
+            implied.remove(name);
         }
         if (!Aggregates.isIn(expression)) {
             keys.computeIfAbsent(expression, _ -> variable(" key" + keys.size()));
@@ -146,7 +153,7 @@ final class AggregationPlanner {
             if (key.getKey() instanceof Variable(String name, _)) {
                 slot = scope.slot(name);
                 // subqueries use it by its name
-                grouped = grouped.with(name, slot);
+                grouped = implied.contains(name) ? grouped : grouped.with(name, slot);
                 compiled.add(new GroupTable.Key(slot, null));
             } else {
                 slot = context.slot(Slot.Kind.VALUE);

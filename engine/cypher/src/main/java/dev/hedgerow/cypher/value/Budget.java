@@ -92,6 +92,9 @@ public final class Budget {
 
     /** Counts the work of reading a whole value. */
     public void visit(@Nullable Object value) {
+        if (value instanceof Long || value instanceof Double) {
+            return;
+        }
         if (value instanceof String text) {
             step(text.length() >>> 8);
         } else if (value instanceof BigDecimal number) {

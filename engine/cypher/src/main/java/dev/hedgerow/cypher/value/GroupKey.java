@@ -62,6 +62,10 @@ public final class GroupKey {
      * @throws dev.hedgerow.kernel.HedgerowException LIMIT_EXCEEDED for a list that is too long
      */
     public static Object of(@Nullable Object value, Budget budget) {
+        if (value instanceof Long || value instanceof String) {
+            budget.visit(value);
+            return value;
+        }
         return switch (value) {
             case null -> Marker.NULL;
             case Number number -> {

@@ -51,7 +51,7 @@ public final class ValueIds {
 
     /** The id of any value. */
     public int add(@Nullable Object value) {
-        Object key = value instanceof Long ? value : GroupKey.of(value, memory.budget());
+        Object key = GroupKey.of(value, memory.budget());
         if (key instanceof Long integer) {
             return add(integer.longValue());
         }
@@ -73,7 +73,7 @@ public final class ValueIds {
 
     /** The id of any value, or -1. */
     public int find(@Nullable Object value) {
-        Object key = value instanceof Long ? value : GroupKey.of(value, memory.budget());
+        Object key = GroupKey.of(value, memory.budget());
         if (key instanceof Long integer) {
             return find(integer.longValue());
         }
