@@ -4,6 +4,7 @@ import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
@@ -14,29 +15,45 @@ import org.jspecify.annotations.Nullable;
  * referenced.
  */
 public final class GraphVersion {
-    private final CommitTimestamp commit;
+    private final Commit.Lineage lineage;
     private final GraphTables tables;
     private final TablesGraph data;
-    private final long bytes;
+    private final Size size;
 
     /** The file with the values; null when they are all in memory. */
     private final @Nullable ChunkFile file;
 
-    GraphVersion(CommitTimestamp commit, GraphTables tables, long bytes) {
-        this(commit, tables, bytes, null);
+    /**
+     * The memory of a version. Counting takes time, so derived versions add an estimate.
+     *
+     * @param counted bytes of the last version that was counted
+     * @param added at most about this many bytes were added since then
+     */
+    record Size(long counted, long added) {}
+
+    /** A version whose memory is counted. */
+    GraphVersion(Commit.Lineage lineage, GraphTables tables, @Nullable ChunkFile file) {
+        this(lineage, tables, new Size(tables.bytes(), 0), file);
     }
 
-    GraphVersion(CommitTimestamp commit, GraphTables tables, long bytes, @Nullable ChunkFile file) {
+    GraphVersion(Commit.Lineage lineage, GraphTables tables, Size size, @Nullable ChunkFile file) {
         this.file = file;
-        this.commit = commit;
+        this.lineage = lineage;
         this.tables = tables;
         this.data = new TablesGraph(tables);
-        this.bytes = bytes;
+        this.size = size;
+    }
+
+    /**
+     * A private version with uncommitted changes. It is not cached, and none is derived from it.
+     */
+    GraphVersion with(GraphTables changed) {
+        return new GraphVersion(lineage, changed, size, file);
     }
 
     /** The newest commit that it contains. */
     public CommitTimestamp commit() {
-        return commit;
+        return lineage.commit();
     }
 
     public Schema schema() {
@@ -63,9 +80,22 @@ public final class GraphVersion {
         return tables.count();
     }
 
-    /** Approximate bytes that stay in memory. */
+    /** Approximate bytes that stay in memory, including those that other versions share. */
     public long bytes() {
-        return bytes;
+        return size.counted() + size.added();
+    }
+
+    Size size() {
+        return size;
+    }
+
+    Commit.Lineage lineage() {
+        return lineage;
+    }
+
+    /** Whether its file could not be read. */
+    boolean isDamaged() {
+        return file != null && file.isDamaged();
     }
 
     GraphTables tables() {

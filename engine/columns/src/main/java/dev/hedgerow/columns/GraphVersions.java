@@ -1,11 +1,12 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.build.TableBuilder;
-import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -14,26 +15,35 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The LRU cache of graph versions, within a memory budget: the head of each branch in use, and
- * older commits. A running query keeps its version even after eviction.
+ * Provides the version of any view of a graph, within a memory budget.
  *
- * <p>{@link VersionReader} builds and derives the versions.
+ * <p>A version that is not cached is derived from the nearest one in memory or in a snapshot file,
+ * forwards or backwards, across branches and schema changes. Only if none is near enough is the
+ * store scanned. A branch is derived through its fork point, so that its siblings share those
+ * chunks.
+ *
+ * <p>One thread at a time derives the head of a branch, or one commit, and one thread at a time
+ * does the slow work for a graph. The others wait, and then usually find a version or a near one.
+ * {@link VersionReader} builds the versions, and {@link VersionCache} decides which ones stay.
  */
 public final class GraphVersions {
+    private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
     private static final int SCANS_MAX = 2;
     private static final int SMALL_SHARE = 64;
 
@@ -46,18 +56,37 @@ public final class GraphVersions {
     private final Condition done = lock.newCondition();
     private final MergedVersions merged = new MergedVersions();
 
-    /** By their last use, the oldest first. */
-    private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final VersionCache cache;
+    private final Set<Task> running = new HashSet<>();
+    private final LongAdder scans = new LongAdder();
+    private final LongAdder derivations = new LongAdder();
 
-    /** What a version belongs to: the head of a branch, or a commit. */
-    private record Key(GraphId graph, String address) {}
+    /** Work that one thread does at a time. */
+    private sealed interface Task {
+        record Head(GraphId graph, long branch) implements Task {}
 
-    /** A version, and whether a thread is making the next one. */
-    private static final class Entry {
-        private @Nullable GraphVersion version;
-        private Optional<Branch> branch = Optional.empty();
-        private boolean busy;
+        record AtCommit(GraphId graph, CommitTimestamp commit) implements Task {}
+
+        /** A long derivation, reading a file, or a scan. */
+        record Slow(GraphId graph) implements Task {}
     }
+
+    /**
+     * A version that is wanted.
+     *
+     * @param asHead whether it is the head of the branch that made its commit, so that a later one
+     *     will do
+     */
+    private record Target(Graph graph, GraphView view, boolean asHead) {
+        Task task() {
+            return asHead
+                    ? new Task.Head(graph.id(), view.lineage().tip().branch())
+                    : new Task.AtCommit(graph.id(), view.lineage().commit());
+        }
+    }
+
+    /** A version, and the cost of deriving a target from it. */
+    private record Base(GraphVersion version, long cost) {}
 
     /**
      * Versions that are only in memory. A graph that needs more is refused.
@@ -67,6 +96,7 @@ public final class GraphVersions {
     public GraphVersions(Clock clock, long budget) {
         this.clock = clock;
         this.budget = budget;
+        this.cache = new VersionCache(budget);
         this.reader = new VersionReader(budget);
     }
 
@@ -78,6 +108,7 @@ public final class GraphVersions {
     public GraphVersions(Environment environment, long budget, Path folder) {
         this.clock = environment.clock();
         this.budget = budget;
+        this.cache = new VersionCache(budget);
         this.reader = new VersionReader(budget, environment, folder);
     }
 
@@ -94,42 +125,226 @@ public final class GraphVersions {
     /** The same for a query, which gives up its CPU slot while the graph is read from the store. */
     public GraphVersion get(
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
-        Optional<Branch> branch =
-                at instanceof ViewAddress.Head(String name)
-                        ? Optional.of(graph.branch(name))
-                        : Optional.empty();
-        CommitTimestamp wanted =
-                branch.isPresent() ? graph.head(branch.get().name()) : CommitTimestamp.ZERO;
-        var key = new Key(graph.id(), at.toString());
-        Claim claim = claim(key, branch, wanted);
-        while (claim == null) {
-            var _ = account.offCpu(() -> awaitIdle(key, deadline));
-            claim = claim(key, branch, wanted);
+        try (GraphView view = graph.view(at)) {
+            boolean asHead =
+                    at instanceof ViewAddress.Head(String name)
+                            && name.equals(view.lineage().tip().name());
+            var target = new Target(graph, view, asHead);
+            Task task = target.task();
+            while (true) {
+                GraphVersion cached = cached(target);
+                if (cached != null) {
+                    return cached;
+                }
+                if (locked(() -> running.add(task))) {
+                    return produce(target, task, deadline, account);
+                }
+                var _ = account.offCpu(() -> await(() -> !running.contains(task), deadline));
+            }
         }
-        if (claim.current() != null) {
-            return claim.current();
-        }
-        Entry entry = claim.entry();
-        Optional<GraphVersion> derived;
+    }
+
+    private @Nullable GraphVersion cached(Target target) {
+        GraphId graph = target.graph().id();
+        return locked(() -> {
+            GraphVersion version = cache.find(graph, target.view().lineage(), target.asHead());
+            if (version != null && version.isDamaged()) {
+                cache.evict(graph, reader::dropIfDamaged);
+                return null;
+            }
+            return version;
+        });
+    }
+
+    /** Ends the task before it waits for a CPU slot, because other queries wait for the task. */
+    private GraphVersion produce(
+            Target target, Task task, Deadline deadline, ResourceAccount account) {
+        Optional<GraphVersion> quick;
         try {
-            derived = branch.flatMap(each -> derive(graph, each, entry));
+            quick =
+                    Optional.ofNullable(cached(target))
+                            .or(() -> derived(target, VersionCache.CHEAP));
         } catch (RuntimeException | Error e) {
-            release(key, entry, branch, null);
+            end(task);
             throw e;
         }
-        if (derived.isPresent()) {
-            release(key, entry, branch, derived.get());
-            return derived.get();
+        if (quick.isPresent()) {
+            end(task);
+            return quick.get();
         }
         return account.offCpu(() -> {
-            GraphVersion built = null;
             try {
-                built = build(graph, at, deadline);
-                return built;
+                return slowly(target, deadline);
             } finally {
-                release(key, entry, branch, built);
+                end(task);
             }
         });
+    }
+
+    private GraphVersion slowly(Target target, Deadline deadline) {
+        var task = new Task.Slow(target.graph().id());
+        var _ = await(() -> running.add(task), deadline);
+        try {
+            long max = VersionReader.costMax(target.view());
+            return Optional.ofNullable(cached(target))
+                    .or(() -> derived(target, max))
+                    .or(() -> fromFile(target, max))
+                    .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
+        } finally {
+            end(task);
+        }
+    }
+
+    private void end(Task task) {
+        underLock(() -> {
+            running.remove(task);
+            done.signalAll();
+        });
+    }
+
+    /** Empty if no cached version is near enough. */
+    private Optional<GraphVersion> derived(Target target, long costMax) {
+        return nearest(target, costMax)
+                .flatMap(base -> derive(target, throughFork(target, base, costMax)));
+    }
+
+    private Optional<Base> nearest(Target target, long costMax) {
+        GraphId graph = target.graph().id();
+        List<GraphVersion> candidates =
+                locked(() -> cache.neighbours(graph, target.view().lineage()));
+        Optional<Base> nearest = Optional.empty();
+        long max = costMax;
+        for (GraphVersion each : candidates) {
+            Optional<Commit.Distance> distance =
+                    each.isDamaged()
+                            ? Optional.empty()
+                            : target.view().distanceFrom(each.lineage(), max);
+            if (distance.isPresent()) {
+                nearest = Optional.of(new Base(each, distance.get().cost()));
+                max = distance.get().cost() - 1;
+            }
+        }
+        return nearest;
+    }
+
+    /**
+     * The fork point of the target's branch, if the path from the base passes it; else the base.
+     */
+    private Base throughFork(Target target, Base base, long costMax) {
+        Commit.Lineage lineage = target.view().lineage();
+        if (base.version().lineage().follows(lineage.tip().branch())) {
+            return base;
+        }
+        try (GraphView fork = target.view().forkPoint()) {
+            var step = new Target(target.graph(), fork, false);
+            return Optional.ofNullable(cached(step))
+                    .or(() -> derive(step, base))
+                    .flatMap(version ->
+                            target.view()
+                                    .distanceFrom(version.lineage(), costMax)
+                                    .map(distance -> new Base(version, distance.cost())))
+                    .orElse(base);
+        }
+    }
+
+    private Optional<GraphVersion> derive(Target target, Base base) {
+        Optional<GraphVersion> derived =
+                reader.derive(target.graph(), base.version(), target.view());
+        derived.ifPresent(_ -> derivations.increment());
+        return derived.map(version -> add(target, version, base.cost()));
+    }
+
+    private Optional<GraphVersion> fromFile(Target target, long costMax) {
+        return reader.saved(target.graph(), target.view(), costMax)
+                .flatMap(version -> {
+                    GraphVersion saved =
+                            add(target.graph().id(), version, VersionCache.SCANNED, true);
+                    if (saved.commit().equals(target.view().lineage().commit())) {
+                        return Optional.of(saved);
+                    }
+                    return target.view()
+                            .distanceFrom(saved.lineage(), costMax)
+                            .flatMap(distance ->
+                                    derive(
+                                            target,
+                                            throughFork(
+                                                    target,
+                                                    new Base(saved, distance.cost()),
+                                                    costMax)));
+                });
+    }
+
+    /**
+     * Few scans run at a time, because their memory is not in the budget yet. Small ones have their
+     * own queue.
+     */
+    private GraphVersion scan(Target target, Deadline deadline) {
+        Semaphore permits =
+                TableBuilder.estimate(target.view()) > budget / SMALL_SHARE
+                        ? largeScans
+                        : smallScans;
+        var _ = await(permits::tryAcquire, deadline);
+        try {
+            scans.increment();
+            return reader.build(target.graph(), target.view());
+        } finally {
+            // the end of the task wakes the waiters
+            permits.release();
+        }
+    }
+
+    private GraphVersion add(Target target, GraphVersion version, long cost) {
+        return add(target.graph().id(), version, cost, target.asHead());
+    }
+
+    private GraphVersion add(GraphId graph, GraphVersion version, long cost, boolean asHead) {
+        return locked(() -> {
+            GraphVersion cached = cache.add(graph, version, cost, asHead);
+            reader.keepChunks(budget - cache.bytes());
+            merged.retain(cache::contains);
+            return cached;
+        });
+    }
+
+    /**
+     * Makes the private version of a statement the head of its branch, so that the next query need
+     * not read the changes from the store. Does nothing if another commit came between.
+     *
+     * @param commit has written the changes
+     */
+    public void adopt(
+            Graph graph,
+            String branch,
+            WritableVersion.Changes changes,
+            WriteOutcome.Committed commit) {
+        long rows = commit.counts().total();
+        if (commit.replayed() || rows == 0) {
+            return;
+        }
+        GraphVersion own = changes.version();
+        try (GraphView view = graph.view(new ViewAddress.AtTimestamp(branch, commit.commit()))) {
+            boolean next =
+                    view.lineage().commit().equals(commit.commit())
+                            && view.distanceFrom(own.lineage(), 1 + rows).isPresent();
+            if (next) {
+                GraphVersion version =
+                        reader.changed(graph, own, view.lineage(), own.tables(), rows);
+                var _ = add(graph.id(), version, 1 + rows, true);
+            }
+        } catch (HedgerowException e) {
+            // the commit has succeeded, and the next query derives the version
+            LOG.log(Level.DEBUG, "The version of a statement was not cached", e);
+        }
+    }
+
+    /** Runs work that reads a version. Its memory counts meanwhile, even if it is evicted. */
+    public <T> T holding(GraphId graph, GraphVersion version, Supplier<T> work) {
+        underLock(() -> cache.hold(graph, version));
+        try {
+            return work.get();
+        } finally {
+            underLock(() -> cache.release(version));
+        }
     }
 
     /**
@@ -158,61 +373,29 @@ public final class GraphVersions {
         }
     }
 
-    /** The newest version of a branch that is in memory, without waiting for a newer one. */
-    public Optional<GraphVersion> peek(GraphId graph, String branch) {
+    private <T extends @Nullable Object> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            Entry entry = entries.get(new Key(graph, branch));
-            return entry == null ? Optional.empty() : Optional.ofNullable(entry.version);
+            return work.get();
         } finally {
             lock.unlock();
         }
     }
 
-    /**
-     * An entry.
-     *
-     * @param current its version if that is new enough; otherwise the caller has to renew the entry
-     */
-    private record Claim(Entry entry, @Nullable GraphVersion current) {}
-
-    /** Null while another thread renews the entry. */
-    private @Nullable Claim claim(Key key, Optional<Branch> branch, CommitTimestamp wanted) {
+    private void underLock(Runnable work) {
         lock.lock();
         try {
-            Entry entry = entries.computeIfAbsent(key, _ -> new Entry());
-            if (entry.version != null && reader.dropIfDamaged(entry.version)) {
-                entry.version = null;
-            }
-            GraphVersion version = entry.version;
-            if (version != null
-                    && sameBranch(entry.branch, branch)
-                    && !wanted.isAfter(version.commit())) {
-                return new Claim(entry, version);
-            }
-            if (entry.busy) {
-                return null;
-            }
-            entry.busy = true;
-            return new Claim(entry, null);
+            work.run();
         } finally {
             lock.unlock();
         }
-    }
-
-    private boolean awaitIdle(Key key, Deadline deadline) {
-        await(
-                () -> Optional.ofNullable(entries.get(key)).filter(entry -> entry.busy).isEmpty(),
-                deadline);
-        return true;
     }
 
     /**
      * @param condition is tested under the lock
      */
-    private void await(BooleanSupplier condition, Deadline deadline) {
-        lock.lock();
-        try {
+    private boolean await(BooleanSupplier condition, Deadline deadline) {
+        return locked(() -> {
             while (!condition.getAsBoolean()) {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
@@ -221,113 +404,26 @@ public final class GraphVersions {
                 }
                 var _ = clock.await(lock, done, deadline.left(clock));
             }
-        } finally {
-            lock.unlock();
-        }
+            return true;
+        });
     }
 
-    /** A branch that was deleted and created again has the same name, but other commits. */
-    private static boolean sameBranch(Optional<Branch> known, Optional<Branch> now) {
-        return known.map(Branch::created).equals(now.map(Branch::created));
-    }
-
-    private Optional<GraphVersion> derive(Graph graph, Branch branch, Entry entry) {
-        GraphVersion base =
-                sameBranch(entry.branch, Optional.of(branch)) && entry.version != null
-                        ? entry.version
-                        : inherited(graph.id(), branch);
-        return reader.derive(graph, branch, base);
-    }
-
-    /** A version of the parent that has nothing which the branch does not have. */
-    private @Nullable GraphVersion inherited(GraphId graph, Branch branch) {
-        return branch.parent()
-                .flatMap(parent -> peek(graph, parent))
-                .filter(version -> !version.commit().isAfter(branch.fork()))
-                .orElse(null);
-    }
-
-    private GraphVersion build(Graph graph, ViewAddress at, Deadline deadline) {
-        try (GraphView view = graph.view(at)) {
-            return peek(graph.id(), view.address().branch())
-                    .filter(version -> version.commit().equals(view.commit()))
-                    .orElseGet(() -> scan(graph, view, deadline));
-        }
-    }
-
-    /**
-     * Few scans run at a time, because their memory is not in the budget yet. Small ones have their
-     * own queue.
-     */
-    private GraphVersion scan(Graph graph, GraphView view, Deadline deadline) {
-        Semaphore permits =
-                TableBuilder.estimate(view) > budget / SMALL_SHARE ? largeScans : smallScans;
-        await(permits::tryAcquire, deadline);
-        try {
-            return reader.build(graph, view);
-        } finally {
-            // the release of the entry wakes the waiters
-            permits.release();
-        }
-    }
-
-    private void release(
-            Key key, Entry entry, Optional<Branch> branch, @Nullable GraphVersion made) {
-        lock.lock();
-        try {
-            entry.busy = false;
-            if (made != null) {
-                entry.version = made;
-                entry.branch = branch;
-            } else if (entry.version == null) {
-                entries.remove(key, entry);
-            }
-            done.signalAll();
-        } finally {
-            lock.unlock();
-        }
-        makeRoom(key);
-    }
-
-    /**
-     * Drops the least recently used versions until the others fit; the one that was just made
-     * stays.
-     */
-    private void makeRoom(Key made) {
-        lock.lock();
-        try {
-            long used = bytes();
-            List<Key> dropped = new ArrayList<>();
-            for (Map.Entry<Key, Entry> each : entries.entrySet()) {
-                GraphVersion version = each.getValue().version;
-                boolean idle = !each.getKey().equals(made) && !each.getValue().busy;
-                if (used > budget && version != null && idle) {
-                    used -= version.bytes();
-                    dropped.add(each.getKey());
-                }
-            }
-            dropped.forEach(entries::remove);
-            reader.keepChunks(budget - used);
-            merged.retain(this::isInMemory);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private boolean isInMemory(GraphVersion version) {
-        return entries.values().stream().anyMatch(each -> version.equals(each.version));
-    }
-
-    /** Bytes of all versions in memory, about. */
+    /** Approximate bytes of all versions in memory. Chunks that versions share count once. */
     public long bytes() {
-        lock.lock();
-        try {
-            return entries.values().stream()
-                    .mapToLong(each -> each.version == null ? 0 : each.version.bytes())
-                    .sum();
-        } finally {
-            lock.unlock();
-        }
+        return locked(cache::bytes);
+    }
+
+    /**
+     * How the versions came about, since the start of the process.
+     *
+     * @param cached versions in memory now
+     * @param scanned versions for which the whole graph was read from the store
+     * @param derived versions for which only changed rows were read
+     */
+    public record Statistics(int cached, long scanned, long derived) {}
+
+    public Statistics statistics() {
+        return new Statistics(locked(cache::size), scans.sum(), derivations.sum());
     }
 
     /** Deletes the files of graphs that were deleted while the process did not run. */
@@ -335,15 +431,21 @@ public final class GraphVersions {
         reader.deleteAllBut(existing);
     }
 
+    /** Forgets the versions of a branch that was deleted. */
+    public void drop(GraphId graph, String branch) {
+        evict(graph, version -> version.lineage().tip().name().equals(branch));
+    }
+
     /** Forgets all versions of a graph that was deleted. */
     public void drop(GraphId graph) {
         reader.delete(graph);
-        lock.lock();
-        try {
-            entries.keySet().removeIf(key -> key.graph().equals(graph));
-            merged.retain(this::isInMemory);
-        } finally {
-            lock.unlock();
-        }
+        evict(graph, _ -> true);
+    }
+
+    private void evict(GraphId graph, Predicate<GraphVersion> condition) {
+        underLock(() -> {
+            cache.evict(graph, condition);
+            merged.retain(cache::contains);
+        });
     }
 }

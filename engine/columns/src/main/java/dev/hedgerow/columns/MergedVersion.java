@@ -30,9 +30,6 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
     /** The version of a schema that is not stored. */
     public static final int PRIVATE_SCHEMA = 0;
 
-    /** About what a change adds to a version in memory. */
-    private static final int CHANGE_BYTES = 128;
-
     /**
      * Merges into a version of the target branch, so that this branch is read once.
      *
@@ -54,11 +51,7 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
             tables = TableMigration.apply(tables, unsaved(preview.schema()));
         }
         var result =
-                new GraphVersion(
-                        base.commit(),
-                        TableEditor.apply(tables, attached(tables, preview.changes()), check),
-                        base.bytes() + (long) CHANGE_BYTES * preview.changes().size(),
-                        base.file());
+                base.with(TableEditor.apply(tables, attached(tables, preview.changes()), check));
         return new MergedVersion(base, result, preview);
     }
 

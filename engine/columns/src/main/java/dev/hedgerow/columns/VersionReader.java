@@ -1,21 +1,24 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.build.TableBuilder;
+import dev.hedgerow.columns.build.TableMigration;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.snapshot.SnapshotFolder;
+import dev.hedgerow.columns.snapshot.SnapshotFolder.Saved;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Snapshot;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TableEditor;
-import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,10 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds graph versions: incrementally from an earlier version and the commits since then, from a
+ * Builds graph versions: incrementally from another version and the commits between them, from a
  * snapshot file, or by a full scan of the store. A version that needs more than half of the memory
  * budget spills its chunks to a file.
  */
@@ -37,6 +41,9 @@ final class VersionReader {
     private static final int CHANGED_SHARE = 8;
 
     private static final int CHANGES_MIN = 10_000;
+
+    /** The memory of a version is counted again when it may have grown by this share. */
+    private static final int UNCOUNTED_SHARE = 16;
 
     /** About what a change adds to a version in memory. */
     private static final int CHANGE_BYTES = 128;
@@ -74,59 +81,107 @@ final class VersionReader {
     }
 
     /**
-     * The newest version of a branch, if it can be derived faster than it is read.
-     *
-     * @param base an earlier version, or null to look for one in a file
+     * The greatest {@linkplain Commit.Distance#cost cost} at which deriving a view beats scanning
+     * it.
      */
-    Optional<GraphVersion> derive(Graph graph, Branch branch, @Nullable GraphVersion base) {
-        GraphVersion from = base == null ? find(graph, branch.name(), _ -> true) : base;
-        if (from == null || from.schema().version() != branch.schemaVersion()) {
+    static long costMax(GraphView view) {
+        Schema schema = view.schema();
+        long rows =
+                Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
+                        .mapToLong(view::count)
+                        .sum();
+        return Math.max(CHANGES_MIN, rows / CHANGED_SHARE);
+    }
+
+    /** The version of a view; empty if the branch of the base was deleted. */
+    Optional<GraphVersion> derive(Graph graph, GraphVersion base, GraphView view) {
+        return view.changesFrom(base.lineage())
+                .map(changes -> {
+                    if (base.schema().version() == view.schema().version()) {
+                        GraphTables tables = TableEditor.apply(base.tables(), changes);
+                        return changed(graph, base, view.lineage(), tables, changes.size());
+                    }
+                    GraphTables migrated = TableMigration.apply(base.tables(), view.schema());
+                    return counted(
+                            graph, base, view.lineage(), TableEditor.apply(migrated, changes));
+                });
+    }
+
+    /**
+     * A version with tables that were derived from those of the base.
+     *
+     * @param changes the number of changed rows
+     */
+    GraphVersion changed(
+            Graph graph,
+            GraphVersion base,
+            Commit.Lineage lineage,
+            GraphTables tables,
+            long changes) {
+        ChunkFile file = base.file();
+        long added = changes * (file == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
+        var size = new GraphVersion.Size(base.size().counted(), base.size().added() + added);
+        if (files != null && base.bytes() + added > budget / 2) {
+            return file == null
+                    ? counted(graph, base, lineage, tables)
+                    : spilled(graph, base, lineage, tables, files);
+        }
+        return size.added() > size.counted() / UNCOUNTED_SHARE
+                ? counted(graph, base, lineage, tables)
+                : new GraphVersion(lineage, tables, size, file);
+    }
+
+    private GraphVersion counted(
+            Graph graph, GraphVersion base, Commit.Lineage lineage, GraphTables tables) {
+        var version = new GraphVersion(lineage, tables, base.file());
+        return files == null || version.bytes() <= budget / 2
+                ? version
+                : spilled(graph, base, lineage, tables, files);
+    }
+
+    private GraphVersion spilled(
+            Graph graph,
+            GraphVersion base,
+            Commit.Lineage lineage,
+            GraphTables tables,
+            Files target) {
+        ChunkFile file = base.file();
+        ChunkFile into =
+                file == null || file.isMostlyObsolete() ? target.folder().create(graph.id()) : file;
+        return inFile(graph, lineage, tables, into);
+    }
+
+    /**
+     * The version in a file that is nearest to a view. It is read into memory if there is enough.
+     *
+     * @param costMax of deriving the view from it
+     */
+    Optional<GraphVersion> saved(Graph graph, GraphView view, long costMax) {
+        if (files == null) {
             return Optional.empty();
         }
-        long max = Math.max(CHANGES_MIN, from.count() / CHANGED_SHARE);
-        return ChangeLog.read(graph, branch.name(), from.commit(), from.schema().version(), max)
-                .map(log -> changed(graph, branch.name(), from, log));
-    }
-
-    private GraphVersion changed(Graph graph, String branch, GraphVersion from, ChangeLog log) {
-        ChunkFile file = from.file();
-        int each = file == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES;
-        long bytes = from.bytes() + (long) each * log.changes().size();
-        GraphTables tables = TableEditor.apply(from.tables(), log.changes());
-        if (files == null || bytes <= budget / 2) {
-            return new GraphVersion(log.commit(), tables, bytes, file);
+        Saved nearest = null;
+        long max = costMax;
+        for (Saved each : files.folder().list(graph)) {
+            Optional<Commit.Distance> distance = view.distanceFrom(each.lineage(), max);
+            if (distance.isPresent()) {
+                nearest = each;
+                max = distance.get().cost() - 1;
+            }
         }
-        long counted = tables.bytes();
-        if (file == null && counted <= budget / 2) {
-            return new GraphVersion(log.commit(), tables, counted);
-        }
-        ChunkFile into =
-                file == null || file.isMostlyObsolete() ? files.folder().create(graph.id()) : file;
-        return inFile(graph, branch, log.commit(), tables, into);
-    }
-
-    /** A version in a file, which is read into memory if there is enough. */
-    private @Nullable GraphVersion find(
-            Graph graph, String branch, Predicate<CommitTimestamp> wanted) {
-        if (files == null) {
-            return null;
-        }
-        Optional<Snapshot> found = files.folder().find(graph, branch, wanted);
-        if (found.isEmpty()) {
-            return null;
-        }
-        GraphTables stored = found.get().tables();
-        CommitTimestamp commit = found.get().commit();
-        if (found.get().file().size() > budget / 2) {
-            return new GraphVersion(commit, stored, stored.bytes(), found.get().file());
+        if (nearest == null) {
+            return Optional.empty();
         }
         try {
-            GraphTables tables = stored.inMemory();
-            return new GraphVersion(commit, tables, tables.bytes());
+            GraphTables stored = nearest.tables(graph);
+            return Optional.of(
+                    nearest.file().size() > budget / 2
+                            ? new GraphVersion(nearest.lineage(), stored, nearest.file())
+                            : new GraphVersion(nearest.lineage(), stored.inMemory(), null));
         } catch (HedgerowException e) {
             LOG.log(Level.WARNING, "A graph is read from the store, since its file is damaged", e);
-            files.folder().delete(found.get().file());
-            return null;
+            files.folder().delete(nearest.file());
+            return Optional.empty();
         }
     }
 
@@ -136,32 +191,28 @@ final class VersionReader {
      * @throws HedgerowException LIMIT_EXCEEDED for a graph that needs more memory than there is
      */
     GraphVersion build(Graph graph, GraphView view) {
-        String branch = view.address().branch();
-        GraphVersion saved = find(graph, branch, view.commit()::equals);
-        if (saved != null) {
-            return saved;
-        }
+        Commit.Lineage lineage = view.lineage();
         Files target = files;
         if (target == null) {
             refuseAbove(graph, TableBuilder.estimate(view));
             GraphTables tables = TableBuilder.build(view);
-            return new GraphVersion(view.commit(), tables, tables.bytes());
+            return new GraphVersion(lineage, tables, null);
         }
         refuseAbove(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
         var chunks = new ChunkTarget(budget / 2, () -> target.folder().create(graph.id()));
         GraphTables tables = TableBuilder.build(view, chunks);
         if (chunks.file() != null) {
-            return inFile(graph, branch, view.commit(), tables, chunks.file());
+            return inFile(graph, lineage, tables, chunks.file());
         }
         if (target.environment().clock().nanos() - begun > SLOW_NANOS) {
-            CommitTimestamp commit = view.commit();
+
             var _ =
                     target.environment()
                             .threads()
-                            .start("snapshot", () -> save(target, graph, branch, commit, tables));
+                            .start("snapshot", () -> save(target, graph, lineage, tables));
         }
-        return new GraphVersion(view.commit(), tables, tables.bytes());
+        return new GraphVersion(lineage, tables, null);
     }
 
     private void refuseAbove(Graph graph, long needed) {
@@ -177,25 +228,29 @@ final class VersionReader {
 
     /** Moves all values to the file. */
     private GraphVersion inFile(
-            Graph graph,
-            String branch,
-            CommitTimestamp commit,
-            GraphTables tables,
-            ChunkFile file) {
+            Graph graph, Commit.Lineage lineage, GraphTables tables, ChunkFile file) {
         GraphTables stored = tables.in(file);
         if (files != null) {
-            files.folder().save(graph, branch, new Snapshot(commit, stored, file));
+            files.folder()
+                    .save(
+                            graph,
+                            lineage.tip().name(),
+                            new Snapshot(lineage.commit(), stored, file));
         }
-        return new GraphVersion(commit, stored, stored.bytes(), file);
+        return new GraphVersion(lineage, stored, file);
     }
 
     /** One file is written at a time. Without it, the next start is only slower. */
     private static void save(
-            Files target, Graph graph, String branch, CommitTimestamp commit, GraphTables tables) {
+            Files target, Graph graph, Commit.Lineage lineage, GraphTables tables) {
         target.writes().lock();
         try {
             ChunkFile file = target.folder().create(graph.id());
-            target.folder().save(graph, branch, new Snapshot(commit, tables.in(file), file));
+            target.folder()
+                    .save(
+                            graph,
+                            lineage.tip().name(),
+                            new Snapshot(lineage.commit(), tables.in(file), file));
         } catch (HedgerowException e) {
             LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
         } finally {

@@ -2,7 +2,7 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.write.WritableGraph;
 import dev.hedgerow.cypher.GraphData;
-import dev.hedgerow.files.Row;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
@@ -36,7 +36,7 @@ public final class WritableVersion {
      * @param rows make the base version equal to it, at most one for each entity
      * @param reads what the rows depend on
      */
-    public record Changes(GraphVersion version, List<Row> rows, ReadSet reads) {
+    public record Changes(GraphVersion version, List<Change> rows, ReadSet reads) {
         public Changes {
             rows = List.copyOf(rows);
         }
@@ -44,7 +44,7 @@ public final class WritableVersion {
 
     /** Ends the statement. */
     public Changes finish() {
-        var version = new GraphVersion(base.commit(), data.finish(), base.bytes());
-        return new Changes(version, data.rows(), data.reads(base.commit()));
+        var version = base.with(data.finish());
+        return new Changes(version, data.changes(), data.reads(base.commit()));
     }
 }

@@ -256,15 +256,21 @@ class GraphVersionsTest {
     @Test
     void leastRecentlyUsedVersionIsDroppedWhenTheMemoryIsFull() {
         person("main", "ann", 30);
-        long one = head("main").bytes();
-        var small = new GraphVersions(environment.clock(), 2 * one + one / 2);
-        for (String branch : List.of("a", "b", "c")) {
-            graph.createBranch(CreateBranch.of(branch, "ann"));
-            var _ = small.get(graph, new ViewAddress.Head(branch), deadline());
+        var _ = head("main");
+        long budget = 3 * versions.bytes();
+        var small = new GraphVersions(environment.clock(), budget);
+        var heads = new ArrayList<GraphVersion>();
+        for (int i = 0; i < 20; i++) {
+            graph.createBranch(CreateBranch.of("b" + i, "ann"));
+            person("b" + i, "ann", i);
+            heads.add(small.get(graph, new ViewAddress.Head("b" + i), deadline()));
+            assertThat(small.bytes()).isLessThanOrEqualTo(budget);
         }
-        assertThat(small.peek(graph.id(), "a")).isEmpty();
-        assertThat(small.peek(graph.id(), "c")).isPresent();
-        assertThat(small.bytes()).isLessThanOrEqualTo(2 * one + one / 2);
+
+        assertThat(small.get(graph, new ViewAddress.Head("b19"), deadline()))
+                .isSameAs(heads.getLast());
+        assertThat(small.get(graph, new ViewAddress.Head("b1"), deadline()))
+                .isNotSameAs(heads.get(1));
         small.drop(graph.id());
         assertThat(small.bytes()).isZero();
     }

@@ -259,9 +259,15 @@ public final class Queries {
         return versions.bytes();
     }
 
+    /** How many versions are cached, and how they came about. */
+    public GraphVersions.Statistics versionStatistics() {
+        return versions.statistics();
+    }
+
     /** Forgets a deleted branch. */
     public void drop(GraphId graph, String branch) {
         releases.drop(graph, branch);
+        versions.drop(graph, branch);
     }
 
     /** Forgets a deleted graph. */

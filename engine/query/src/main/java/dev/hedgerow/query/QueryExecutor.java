@@ -21,7 +21,9 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.UpdateRetries.Result;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.compare.ResultComparison;
 import java.time.Duration;
@@ -36,12 +38,6 @@ import java.util.function.Function;
  * write set optimistically.
  */
 final class QueryExecutor {
-    /** How often a query that changes the graph runs. */
-    private static final int ATTEMPTS = 100;
-
-    /** The maximum wait between two attempts. */
-    private static final Duration BACKOFF_MAX = Duration.ofMillis(50);
-
     private static final Duration CHECK_MAX = Duration.ofSeconds(10);
 
     private final GraphVersions versions;
@@ -50,6 +46,7 @@ final class QueryExecutor {
     private final Cypher cypher;
     private final PlanCache plans;
     private final WorkScheduler scheduler;
+    private final UpdateRetries retries;
     private final SlowQueryLog log;
     private final Environment environment;
     private final Clock clock;
@@ -68,6 +65,7 @@ final class QueryExecutor {
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
         this.scheduler = scheduler;
+        this.retries = new UpdateRetries(versions, environment);
         this.log = log;
         this.environment = environment;
     }
@@ -121,45 +119,14 @@ final class QueryExecutor {
                         return author;
                     };
             Call call = call(graph, at, request, entry.cancellation(), measured);
-            QueryAnswer answer = run(call, recorded);
+            var limit =
+                    new WriteTurns.WaitLimit(call.deadline(), entry.cancellation()::isRequested);
+            QueryAnswer answer =
+                    retries.run(
+                            graph, limit, () -> admitted(call, each -> execute(each, recorded)));
             measured.ended(answer.rows().size());
             return answer;
         }
-    }
-
-    private QueryAnswer run(Call call, WriteAccess access) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            if (attempt > 0) {
-                backOff(attempt, call.deadline());
-            }
-            Result result = admitted(call, each -> execute(each, access));
-            Optional<QueryAnswer> answer =
-                    switch (result) {
-                        case Result.Answer(QueryAnswer found) -> Optional.of(found);
-                        case Result.Changes(Update update) -> update.commit(call.graph());
-                    };
-            if (answer.isPresent()) {
-                return answer.get();
-            }
-        }
-        throw HedgerowException.of(
-                Failure.TRANSACTION_CONFLICT,
-                "Other commits changed what the query reads %d times. Try again."
-                        .formatted(ATTEMPTS));
-    }
-
-    /** Waits for a random time. Otherwise queries that change the same row meet again and again. */
-    private void backOff(int attempt, Deadline deadline) {
-        long max = Math.min(BACKOFF_MAX.toNanos(), 1_000_000L << Math.min(attempt, 10));
-        long left = Math.max(0, deadline.left(clock).toNanos());
-        clock.sleep(Duration.ofNanos(Math.min(left, environment.random().nextLong(max + 1))));
-    }
-
-    /** The result of one execution. */
-    private sealed interface Result {
-        record Answer(QueryAnswer answer) implements Result {}
-
-        record Changes(Update update) implements Result {}
     }
 
     private Result execute(Call call, WriteAccess access) {
@@ -332,10 +299,7 @@ final class QueryExecutor {
     /** Returns the columns. */
     private List<String> read(Call call, GraphVersion version, RowSink rows) {
         PreparedQuery query = prepareRead(call, version);
-        call.log()
-                .used(
-                        query.measure(
-                                version.data(), call.request().parameters(), limits(call), rows));
+        execute(call, query, version, version.data(), rows);
         return query.columns();
     }
 
@@ -415,6 +379,17 @@ final class QueryExecutor {
                 (clock.nanos() - begun) / 1e6);
     }
 
+    private void execute(
+            Call call, PreparedQuery query, GraphVersion version, GraphData data, RowSink rows) {
+        var parameters = call.request().parameters();
+        call.log()
+                .used(
+                        versions.holding(
+                                call.graph().id(),
+                                version,
+                                () -> query.measure(data, parameters, limits(call), rows)));
+    }
+
     private QueryLimits limits(Call call) {
         Duration left = call.deadline().left(clock);
         return new QueryLimits(
@@ -427,7 +402,7 @@ final class QueryExecutor {
     private QueryAnswer run(
             Call call, PreparedQuery query, GraphVersion version, GraphData data, ResultRows rows) {
         long begun = clock.nanos();
-        call.log().used(query.measure(data, call.request().parameters(), limits(call), rows));
+        execute(call, query, version, data, rows);
         return answer(query, version, rows, (clock.nanos() - begun) / 1e6);
     }
 
@@ -479,12 +454,7 @@ final class QueryExecutor {
                                                 call.account(),
                                                 call.request().limits().maxRows(),
                                                 sink);
-                                measured.used(
-                                        query.measure(
-                                                version.data(),
-                                                call.request().parameters(),
-                                                limits(call),
-                                                streamed));
+                                execute(call, query, version, version.data(), streamed);
                                 streamed.send();
                                 return streamed;
                             });

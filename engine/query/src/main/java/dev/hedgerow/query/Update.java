@@ -1,15 +1,18 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.WritableVersion;
-import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
-import java.util.List;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The changes that a query made on a private version of a branch, and its result.
@@ -27,27 +30,54 @@ record Update(
         return request.cypher() + "\n" + new TreeMap<>(request.parameters());
     }
 
+    /** The names of the types that the query changes. */
+    Set<String> writtenTypes() {
+        return changes.rows().stream()
+                .map(change -> change.key().type())
+                .collect(Collectors.toSet());
+    }
+
+    /** The names of the types of which the query read or changes anything. */
+    Set<String> usedTypes() {
+        Set<String> types = new HashSet<>(changes.reads().touchedTypes());
+        types.addAll(writtenTypes());
+        return types;
+    }
+
     /**
-     * Writes the changes as one commit.
+     * Writes the changes as one commit, and offers the private version as the new head.
      *
      * @return empty when another commit changed what the query had read
-     * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID with every violation of the schema
+     * @throws HedgerowException ROWS_INVALID with every violation of the schema
      */
-    Optional<QueryAnswer> commit(Graph graph) {
-        var load =
-                new LoadRequest(
-                                branch,
-                                List.of(RowSource.of("query", changes.rows())),
-                                author.message(),
-                                author.actor(),
-                                author.idempotencyKey(),
-                                (_, _) -> {})
-                        .computedBy(new Statement(text(request), changes.reads()));
-        WriteOutcome outcome = graph.load(load);
+    Optional<QueryAnswer> commit(Graph graph, GraphVersions versions) {
+        var write =
+                new Statement.Write(
+                        new Statement(
+                                author.idempotencyKey().isPresent()
+                                        ? text(request)
+                                        : request.cypher(),
+                                changes.reads()),
+                        branch,
+                        changes.version().schema().version(),
+                        changes.rows(),
+                        author.message(),
+                        author.actor(),
+                        author.idempotencyKey());
+        WriteOutcome outcome;
+        try {
+            outcome = graph.commit(write);
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.TRANSACTION_CONFLICT) {
+                return Optional.empty();
+            }
+            throw e;
+        }
         if (outcome instanceof WriteOutcome.Conflict) {
             return Optional.empty();
         }
         Committed committed = outcome.orThrow();
+        versions.adopt(graph, branch, changes, committed);
         return Optional.of(answer.committedAs(committed));
     }
 }

@@ -67,12 +67,12 @@ final class UpdateTest {
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private Queries queries;
     private Graph graph;
+    private Graphs graphs;
 
     @BeforeEach
     void open(@TempDir Path folder) {
         // more than 20,000 bytes of rows do not fit into one transaction
-        var graphs =
-                new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
+        graphs = new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
         var operations = new Operations(store, environment);
         queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
         graph = graphs.create(new CreateGraph("default", "people", SCHEMA, "people.pg", "ann"));
@@ -201,6 +201,17 @@ final class UpdateTest {
                        (b)-[:Knows]->(:Person {id: 3})
                 """);
         assertThat(run(change).committed()).isPresent();
+        assertThat(rows(query)).isEqualTo(result);
+
+        // that was the private version of the change; another node reads the store
+        assertThat(queries.versionStatistics().derived()).isZero();
+        queries =
+                new Queries(
+                        store,
+                        graphs,
+                        new Operations(store, environment),
+                        QueryFixture.SETTINGS,
+                        environment);
         assertThat(rows(query)).isEqualTo(result);
     }
 

@@ -55,4 +55,61 @@ public record Commit(
             merged = List.copyOf(merged);
         }
     }
+
+    /**
+     * The position of a commit in the tree of branches. It identifies one state of the graph,
+     * through whichever branch or address the state is read.
+     *
+     * @param segments the branch on which the commit was made, then its ancestors up to main
+     */
+    public record Lineage(int schemaVersion, List<Segment> segments) {
+        public Lineage {
+            segments = List.copyOf(segments);
+        }
+
+        /**
+         * The commits of one branch up to a timestamp.
+         *
+         * @param branch its number, which unlike its name is never reused
+         */
+        public record Segment(long branch, String name, CommitTimestamp upTo) {}
+
+        public CommitTimestamp commit() {
+            return tip().upTo();
+        }
+
+        /** The segment that ends with the commit. */
+        public Segment tip() {
+            return segments.getFirst();
+        }
+
+        /** Whether the branch is that of the commit, or an ancestor of it. */
+        public boolean follows(long branch) {
+            return segments.stream().anyMatch(each -> each.branch() == branch);
+        }
+
+        /** The newest timestamp up to which both lineages have the same commits. */
+        public CommitTimestamp commonUntil(Lineage other) {
+            for (Segment ours : segments) {
+                for (Segment theirs : other.segments) {
+                    if (ours.branch() == theirs.branch()) {
+                        return ours.upTo().isAfter(theirs.upTo()) ? theirs.upTo() : ours.upTo();
+                    }
+                }
+            }
+            throw new IllegalStateException("every branch comes from main");
+        }
+    }
+
+    /**
+     * The length of the path between two commits in the tree of branches.
+     *
+     * @param rows an upper bound of the nodes and edges that differ
+     */
+    public record Distance(long commits, long rows) {
+        /** Grows with the time to follow the path. */
+        public long cost() {
+            return commits + rows;
+        }
+    }
 }

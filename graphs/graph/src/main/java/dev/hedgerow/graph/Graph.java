@@ -1,6 +1,7 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.index.IndexBackfill;
@@ -164,7 +165,17 @@ public final class Graph {
     }
 
     /**
-     * The outcome of an earlier {@link #load} with the same idempotency key and statement.
+     * Commits the changes of a statement, of any size, with the checks of {@link #load}.
+     *
+     * @return a conflict if a later commit has changed the schema, or what the statement read
+     * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
+     */
+    public WriteOutcome commit(Statement.Write write) {
+        return loader.commit(write);
+    }
+
+    /**
+     * The outcome of an earlier write with the same idempotency key and statement.
      *
      * @param statement the text of {@link Statement}
      * @throws dev.hedgerow.kernel.HedgerowException TOKEN_REUSED for a key of another request
@@ -352,13 +363,7 @@ public final class Graph {
      *     INVALID_REQUEST for a time in the future
      */
     public GraphView view(ViewAddress address) {
-        BranchSnapshot open = BranchSnapshot.open(graphContext, address);
-        try {
-            return new GraphView(open, graphContext.rows(open.branch().schemaVersion()));
-        } catch (RuntimeException e) {
-            open.close();
-            throw e;
-        }
+        return GraphView.of(graphContext, BranchSnapshot.open(graphContext, address));
     }
 
     /**
@@ -377,6 +382,15 @@ public final class Graph {
     /** The newest commit of a branch, including inherited commits. */
     public CommitTimestamp head(String branch) {
         return writer.head(branch);
+    }
+
+    /**
+     * The position of a commit of any branch, also beyond the retention.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException COMMIT_NOT_FOUND
+     */
+    public Commit.Lineage lineage(CommitTimestamp commit) {
+        return CommitPath.lineage(graphContext, commit);
     }
 
     /** The commits of a branch before the given one, newest first, including inherited commits. */

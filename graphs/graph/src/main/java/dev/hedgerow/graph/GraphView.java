@@ -2,9 +2,11 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
@@ -36,23 +38,72 @@ import org.jspecify.annotations.Nullable;
  * iterated again, until the view is closed. Not thread-safe.
  */
 public final class GraphView implements AutoCloseable {
+    private final GraphContext context;
     private final BranchSnapshot open;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final KeyParser keys;
     private final Finder finder;
+    private Commit.@Nullable Lineage lineage;
 
-    GraphView(BranchSnapshot open, RowMapper rowMapper) {
+    private GraphView(GraphContext context, BranchSnapshot open) {
+        this.context = context;
         this.open = open;
         this.branchOverlay = open.layers();
-        this.rowMapper = rowMapper;
+        this.rowMapper = context.rows(open.branch().schemaVersion());
         this.keys = new KeyParser(rowMapper);
         this.finder = new Finder(branchOverlay, rowMapper);
+    }
+
+    /** A view that owns the snapshot. */
+    static GraphView of(GraphContext context, BranchSnapshot open) {
+        try {
+            return new GraphView(context, open);
+        } catch (RuntimeException e) {
+            open.close();
+            throw e;
+        }
     }
 
     /** The newest commit in the view. */
     public CommitTimestamp commit() {
         return branchOverlay.head();
+    }
+
+    /** The position of {@link #commit} among all commits of the graph. */
+    public Commit.Lineage lineage() {
+        if (lineage == null) {
+            lineage = CommitPath.lineage(open.branch(), commit(), schema().version());
+        }
+        return lineage;
+    }
+
+    /**
+     * Opens the state at which the branch of {@link #commit} was forked. That branch is not main.
+     */
+    public GraphView forkPoint() {
+        CommitTimestamp fork = lineage().segments().get(1).upTo();
+        return of(context, BranchSnapshot.open(context, open.branch(), fork));
+    }
+
+    /**
+     * How far this view is from a commit of any branch, earlier or later. Reads only the log.
+     *
+     * @return empty if the cost is above {@code max}, or if the branch of the commit was deleted
+     */
+    public Optional<Commit.Distance> distanceFrom(Commit.Lineage other, long max) {
+        return new CommitPath(context, other, open, lineage()).distance(max, this::count);
+    }
+
+    /**
+     * The rows of this view that can differ from those of a commit, each once and in the view's
+     * schema: {@code UPDATED} for one that the view has, else {@code DELETED}. They are all in
+     * memory, so check {@link #distanceFrom} first.
+     *
+     * @return empty if the branch of the commit was deleted
+     */
+    public Optional<List<Change>> changesFrom(Commit.Lineage other) {
+        return new CommitPath(context, other, open, lineage()).changes();
     }
 
     /** An address for exactly this state. It is valid while the store keeps the timestamp. */

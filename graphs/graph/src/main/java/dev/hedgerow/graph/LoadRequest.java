@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param sources read once, in order; the caller closes them
  * @param progress called about every thousand rows, on the loading thread
  * @param mode for rows that name no operation
- * @param statement the statement that computed the rows, if there is one
  */
 public record LoadRequest(
         String branch,
@@ -21,8 +20,7 @@ public record LoadRequest(
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
         Progress progress,
-        Mode mode,
-        Optional<Statement> statement) {
+        Mode mode) {
     public LoadRequest {
         sources = List.copyOf(sources);
     }
@@ -35,15 +33,7 @@ public record LoadRequest(
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
             Progress progress) {
-        this(
-                branch,
-                sources,
-                message,
-                actor,
-                idempotencyKey,
-                progress,
-                Mode.MERGE,
-                Optional.empty());
+        this(branch, sources, message, actor, idempotencyKey, progress, Mode.MERGE);
     }
 
     /** A request without an idempotency key and without progress reports. */
@@ -54,20 +44,7 @@ public record LoadRequest(
     /** The same request with another mode. */
     public LoadRequest mode(Mode requested) {
         return new LoadRequest(
-                branch, sources, message, actor, idempotencyKey, progress, requested, statement);
-    }
-
-    /** The same request for rows that a statement computed. */
-    public LoadRequest computedBy(Statement origin) {
-        return new LoadRequest(
-                branch,
-                sources,
-                message,
-                actor,
-                idempotencyKey,
-                progress,
-                mode,
-                Optional.of(origin));
+                branch, sources, message, actor, idempotencyKey, progress, requested);
     }
 
     /** Receives the progress of a load. */

@@ -1,7 +1,9 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,6 +14,27 @@ import java.util.Set;
  * @param reads what the rows depend on
  */
 public record Statement(String text, ReadSet reads) {
+
+    /**
+     * The typed changes that a statement computed, for one commit.
+     *
+     * @param schemaVersion that the statement read, and that the changes follow
+     * @param changes at most one for each entity. An update has the entity before and after it, and
+     *     writes the properties that differ.
+     * @param message at most 4,096 characters, may be empty
+     */
+    public record Write(
+            Statement statement,
+            String branch,
+            int schemaVersion,
+            List<Change> changes,
+            String message,
+            String actor,
+            Optional<IdempotencyKey> idempotencyKey) {
+        public Write {
+            changes = List.copyOf(changes);
+        }
+    }
 
     /**
      * What a statement read to compute the rows of a write. The write is refused with a conflict if
@@ -31,6 +54,14 @@ public record Statement(String text, ReadSet reads) {
             types = Set.copyOf(types);
             entities = List.copyOf(entities);
             adjacencies = List.copyOf(adjacencies);
+        }
+
+        /** The names of the types of which anything was read. */
+        public Set<String> touchedTypes() {
+            Set<String> touched = new HashSet<>(types);
+            entities.forEach(key -> touched.add(key.type()));
+            adjacencies.forEach(each -> touched.add(each.edgeType()));
+            return touched;
         }
 
         /**

@@ -120,6 +120,33 @@ public final class RowCheck {
                 missing(property, values, place, violations);
             }
         }
+        return withSizes(values, place, violations);
+    }
+
+    /**
+     * Like {@link #check} for values that have the types of their properties already.
+     *
+     * @param typed by number of the property; null for no value
+     */
+    public Outcome checkTyped(Map<Integer, @Nullable Object> typed, String place, Mode mode) {
+        var violations = new ArrayList<Violation>();
+        var values = new LinkedHashMap<Integer, @Nullable Object>();
+        for (PropertyValidator validator : columns.values()) {
+            int number = validator.property().number();
+            if (typed.containsKey(number)) {
+                Object value = validator.check(typed.get(number), place, violations::add);
+                if (value != null || mode == Mode.PARTIAL) {
+                    values.put(number, value);
+                }
+            } else if (mode == Mode.WHOLE) {
+                missing(validator.property(), values, place, violations);
+            }
+        }
+        return withSizes(values, place, violations);
+    }
+
+    private Outcome withSizes(
+            Map<Integer, @Nullable Object> values, String place, List<Violation> violations) {
         if (violations.isEmpty() && hasLargeValues) {
             rowSize(values, place, violations);
         }

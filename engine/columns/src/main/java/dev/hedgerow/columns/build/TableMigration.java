@@ -12,6 +12,8 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Gives tables a later schema. Old rows get the value that the store shows for them in a new
- * property. All other columns are shared.
+ * Gives tables another version of their schema. Old rows get the value that the store shows for
+ * them in a new property. All other columns are shared.
  */
 public final class TableMigration {
     private final GraphTables tables;
@@ -95,7 +97,7 @@ public final class TableMigration {
         return migrated;
     }
 
-    /** The column with the property's type, which can have become wider. */
+    /** The column with the property's type, which can be wider or narrower. */
     private static Column converted(Column column, Property property, int rows) {
         if (column.type().type().equals(property.type())) {
             return column;
@@ -104,11 +106,21 @@ public final class TableMigration {
         for (int row = 0; row < rows; row++) {
             Object value = column.typed(row);
             if (value != null) {
-                builder.add(value);
+                builder.add(converted(value, property.type()));
             }
             builder.endRow();
         }
         return builder.build();
+    }
+
+    /** A value that a narrower type cannot hold is in a row that the caller replaces afterwards. */
+    private static Object converted(Object value, ValueType type) {
+        return switch (value) {
+            case BigInteger number when type != ValueType.Scalar.U64 -> number.longValue();
+            case List<?> list when type instanceof ValueType.ListOf(ValueType element) ->
+                    list.stream().map(each -> converted(each, element)).toList();
+            default -> value;
+        };
     }
 
     private static Column filled(Property property, int rows) {

@@ -14,6 +14,9 @@ public final class Paged<T> {
     private static final int SIZE = 1 << SHIFT;
     private static final int MASK = SIZE - 1;
 
+    /** With compressed pointers, which the JVM uses for heaps below 32 GiB. */
+    private static final int REFERENCE_BYTES = 4;
+
     private final @Nullable Object[][] pages;
     private final int size;
 
@@ -95,15 +98,42 @@ public final class Paged<T> {
         return chunks.build();
     }
 
-    /** Approximate bytes in memory, without chunks that can be dropped. */
-    public long bytes(ChunkFormat<T> format) {
-        long bytes = 0;
-        for (int i = 0; i < size; i++) {
-            Object entry = pages[i >>> SHIFT][i & MASK];
-            boolean stored = entry instanceof StoredChunk<?>;
-            bytes += stored ? StoredChunk.BYTES : 8 + format.bytes(read(entry));
+    /** Visits the list. Chunks that were read from a file count in the {@link ChunkCache}. */
+    public void measure(Footprint.Visitor visitor, Footprint<T> chunks) {
+        visitor.visit(pages, new Root(new Page<>(chunks)));
+    }
+
+    private record Root(Page<?> page) implements Footprint<@Nullable Object[][]> {
+        @Override
+        public long bytes(@Nullable Object[][] root) {
+            return 40 + (long) REFERENCE_BYTES * root.length;
         }
-        return bytes;
+
+        @Override
+        public void children(@Nullable Object[][] root, Visitor visitor) {
+            for (@Nullable Object[] each : root) {
+                visitor.visit(each, page);
+            }
+        }
+    }
+
+    private record Page<T>(Footprint<T> chunks) implements Footprint<@Nullable Object[]> {
+        @Override
+        public long bytes(@Nullable Object[] page) {
+            return 16 + (long) REFERENCE_BYTES * page.length;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public void children(@Nullable Object[] page, Visitor visitor) {
+            for (Object entry : page) {
+                if (entry instanceof StoredChunk<?>) {
+                    visitor.visit(entry, _ -> StoredChunk.BYTES);
+                } else if (entry != null) {
+                    visitor.visit((T) entry, chunks);
+                }
+            }
+        }
     }
 
     /** Collects changes. Used by one thread. */

@@ -27,10 +27,10 @@ import java.util.zip.CRC32C;
 
 /**
  * Files with versions of graphs, in a folder for each graph. The directory of a file begins with
- * {@code [4 B format][8 B commit][4 B checksum of the commit's log entry][4 B schema version]}.
+ * {@code [4 B format][8 B commit][4 B checksum of the commit's log entry]}.
  *
- * <p>A file is only used for a branch whose log has the commit. The checksum is necessary because a
- * store that lost the end of its log can use a commit timestamp again.
+ * <p>A file is only used while a branch has the commit in its log. The checksum is necessary
+ * because a store that lost the end of its log can use a commit timestamp again.
  */
 public final class SnapshotFolder {
     private static final System.Logger LOG = System.getLogger(SnapshotFolder.class.getName());
@@ -38,7 +38,7 @@ public final class SnapshotFolder {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     /** Changes with the form of any chunk. A file in another format is not used. */
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
 
     /** The newest files of a graph that are kept. */
     private static final int FILES_MAX = 3;
@@ -56,7 +56,7 @@ public final class SnapshotFolder {
     }
 
     /**
-     * A version of a graph that was read from a file.
+     * A version of a graph in a file.
      *
      * @param tables have their chunks in the file
      */
@@ -113,11 +113,10 @@ public final class SnapshotFolder {
         }
         var directory = new ByteArrayOutputStream();
         directory.writeBytes(
-                ByteBuffer.allocate(Long.BYTES + 3 * Integer.BYTES)
+                ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES)
                         .putInt(FORMAT)
                         .putLong(snapshot.commit().value())
                         .putInt(checksum(commit.get()))
-                        .putInt(snapshot.tables().schema().version())
                         .array());
         TablesDirectory.write(snapshot.tables(), directory);
         snapshot.file().writeDirectory(directory.toByteArray());
@@ -137,52 +136,39 @@ public final class SnapshotFolder {
         return (int) sum.getValue();
     }
 
-    /**
-     * The newest version in a file that the branch contains.
-     *
-     * @param wanted which commits are useful
-     */
-    public Optional<Snapshot> find(Graph graph, String branch, Predicate<CommitTimestamp> wanted) {
-        Optional<Snapshot> newest = Optional.empty();
+    /** A file whose commit is in the log of a branch. Its tables are not read yet. */
+    public record Saved(Commit.Lineage lineage, ChunkFile file, ByteBuffer directory) {
+        /** The tables, with their chunks in the file. */
+        public GraphTables tables(Graph graph) {
+            return TablesDirectory.read(
+                    graph.schema(lineage.schemaVersion()), directory.duplicate(), file);
+        }
+    }
+
+    /** The usable files of a graph, the newest first. */
+    public List<Saved> list(Graph graph) {
+        var saved = new ArrayList<Saved>();
         try {
-            for (Path file : numbered(folder(graph.id()))) {
-                Optional<Snapshot> found = read(graph, branch, file, wanted);
-                boolean newer =
-                        found.isPresent()
-                                && (newest.isEmpty()
-                                        || found.get().commit().isAfter(newest.get().commit()));
-                newest = newer ? found : newest;
-            }
+            numbered(folder(graph.id())).forEach(file -> read(graph, file).ifPresent(saved::add));
         } catch (IOException e) {
             LOG.log(Level.WARNING, "Files with graphs are not used", e);
         }
-        return newest;
+        return saved;
     }
 
     /** A file that is not complete or does not fit is of no use, and the graph is read again. */
-    private Optional<Snapshot> read(
-            Graph graph, String branch, Path path, Predicate<CommitTimestamp> wanted) {
+    private Optional<Saved> read(Graph graph, Path path) {
         try {
             ChunkFile file = ChunkFile.open(path, cache);
             ByteBuffer directory = file.readDirectory();
             if (directory.getInt() != FORMAT) {
                 return Optional.empty();
             }
-            var commit = new CommitTimestamp(directory.getLong());
+            Commit.Lineage lineage = graph.lineage(new CommitTimestamp(directory.getLong()));
             int checksum = directory.getInt();
-            int schema = directory.getInt();
-            boolean valid =
-                    wanted.test(commit)
-                            && logged(graph, branch, commit)
-                                    .filter(each -> checksum(each) == checksum)
-                                    .isPresent();
-            return valid
-                    ? Optional.of(
-                            new Snapshot(
-                                    commit,
-                                    TablesDirectory.read(graph.schema(schema), directory, file),
-                                    file))
-                    : Optional.empty();
+            return logged(graph, lineage.tip().name(), lineage.commit())
+                    .filter(each -> checksum(each) == checksum)
+                    .map(_ -> new Saved(lineage, file, directory));
         } catch (HedgerowException e) {
             LOG.log(Level.DEBUG, "A file with a graph is not used", e);
             return Optional.empty();

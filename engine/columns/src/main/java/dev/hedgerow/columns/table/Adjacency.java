@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -239,8 +240,8 @@ public final class Adjacency {
         }
     }
 
-    long bytes() {
-        return lists.bytes(NeighbourLists.FORMAT);
+    void measure(Footprint.Visitor visitor) {
+        lists.measure(visitor, NeighbourLists.FOOTPRINT);
     }
 
     Adjacency in(ChunkFile file) {

@@ -6,6 +6,7 @@ import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.CodeChunk;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.DoubleChunk;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.IntChunk;
 import dev.hedgerow.columns.chunk.LongChunk;
 import dev.hedgerow.columns.chunk.Paged;
@@ -217,23 +218,30 @@ public final class Column {
         boolean coded = old == null || old instanceof CodeChunk;
         var builder = new ChunkBuilder(type.form(), dictionary, coded);
         int rows = old == null ? 0 : old.rows();
-        int first = 0;
-        int last = rows - 1;
-        for (int row : changes.keySet()) {
-            first = row & ~Chunk.MASK;
-            last = Math.max(last, row & Chunk.MASK);
+        for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
+            copy(old, change.getKey() & Chunk.MASK, builder);
+            builder.add(change.getValue());
         }
-        for (int place = 0; place <= last; place++) {
-            int row = first + place;
-            builder.add(
-                    changes.containsKey(row) || old == null ? changes.get(row) : old.get(place));
-        }
+        copy(old, rows, builder);
         return builder.build();
     }
 
-    /** Approximate bytes in memory. */
-    long bytes() {
-        return dictionary.bytes() + chunks.bytes(type.format(dictionary));
+    /** Adds the old values up to a position. */
+    private static void copy(@Nullable Chunk old, int end, ChunkBuilder builder) {
+        for (int place = builder.rows(); place < end; place++) {
+            if (old == null || old.isNull(place)) {
+                builder.addNull();
+            } else if (old instanceof IntChunk integers) {
+                builder.add(integers.number(place));
+            } else {
+                builder.add(old.get(place));
+            }
+        }
+    }
+
+    void measure(Footprint.Visitor visitor) {
+        visitor.visit(dictionary, Dictionary::bytes);
+        chunks.measure(visitor, Chunk::bytes);
     }
 
     Column in(ChunkFile file) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import java.util.Arrays;
 import java.util.Objects;
@@ -148,7 +149,8 @@ final class DenseNode {
         return all;
     }
 
-    long bytes() {
-        return 64 + 9L * size;
+    void measure(Footprint.Visitor visitor) {
+        neighbours.measure(visitor, Footprint.INTEGERS);
+        relationships.measure(visitor, Footprint.INTEGERS);
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.schema.EdgeType;
 import java.util.List;
@@ -131,13 +132,15 @@ public record EdgeTable(
                 incoming.inMemory());
     }
 
-    /** Approximate bytes in memory. */
-    public long bytes() {
-        return sources.bytes(ChunkFormat.INTEGERS)
-                + targets.bytes(ChunkFormat.INTEGERS)
-                + outgoing.bytes()
-                + incoming.bytes()
-                + (ids == null ? 0 : ids.bytes())
-                + columns.stream().mapToLong(Column::bytes).sum();
+    void measure(Footprint.Visitor visitor) {
+        rows.bits().measure(visitor, Footprint.LONGS);
+        sources.measure(visitor, Footprint.INTEGERS);
+        targets.measure(visitor, Footprint.INTEGERS);
+        outgoing.measure(visitor);
+        incoming.measure(visitor);
+        columns.forEach(column -> column.measure(visitor));
+        if (ids != null) {
+            ids.measure(visitor);
+        }
     }
 }

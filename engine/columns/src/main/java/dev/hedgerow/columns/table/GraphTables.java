@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.List;
  * @param edges in the order of the schema's edge types
  */
 public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> edges) {
+    /** About what each version needs for each type, apart from the values. */
+    private static final int TABLE_BYTES = 256;
+
     public GraphTables {
         nodes = List.copyOf(nodes);
         edges = List.copyOf(edges);
@@ -85,9 +89,17 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
                 edges.stream().map(EdgeTable::inMemory).toList());
     }
 
-    /** Approximate bytes in memory. */
+    /** Visits everything that stays in memory. */
+    public void measure(Footprint.Visitor visitor) {
+        visitor.visit(this, _ -> (long) TABLE_BYTES * (1 + nodes.size() + edges.size()));
+        nodes.forEach(table -> table.measure(visitor));
+        edges.forEach(table -> table.measure(visitor));
+    }
+
+    /** Approximate bytes in memory, including those that other versions share. */
     public long bytes() {
-        return nodes.stream().mapToLong(NodeTable::bytes).sum()
-                + edges.stream().mapToLong(EdgeTable::bytes).sum();
+        var sum = new Footprint.Sum();
+        measure(sum);
+        return sum.bytes();
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -168,8 +169,8 @@ public final class KeyIndex {
         return new KeyIndex(buckets.build(), size);
     }
 
-    long bytes() {
-        return 9L * size + 32L * (mask + 1);
+    void measure(Footprint.Visitor visitor) {
+        buckets.measure(visitor, Footprint.LONGS);
     }
 
     /** Whether a text or number fits to a row, for {@link NodeTable#find}. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFormat;
+import dev.hedgerow.columns.chunk.Footprint;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.util.Arrays;
@@ -231,6 +232,25 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
         return copy;
     }
 
+    static final Footprint<NeighbourLists> FOOTPRINT =
+            new Footprint<>() {
+                @Override
+                public long bytes(NeighbourLists chunk) {
+                    return 32 + (chunk.dense == null ? 0 : 16 + 4L * chunk.dense.length);
+                }
+
+                @Override
+                public void children(NeighbourLists chunk, Visitor visitor) {
+                    visitor.visit(chunk.lists, INTEGERS);
+                    for (int node = 0; chunk.dense != null && node < chunk.nodes; node++) {
+                        DenseNode many = chunk.denseNode(node);
+                        if (many != null) {
+                            many.measure(visitor);
+                        }
+                    }
+                }
+            };
+
     /**
      * Form in files, as integers: the number of nodes, {@code first}, the length of the array, the
      * number of dense nodes, the array, and each dense node with its place, size and both lists.
@@ -289,12 +309,9 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
 
                 @Override
                 public long bytes(NeighbourLists chunk) {
-                    long bytes = 48 + 4L * chunk.lists.length;
-                    for (int node = 0; chunk.dense != null && node < chunk.nodes; node++) {
-                        DenseNode many = chunk.denseNode(node);
-                        bytes += many == null ? 0 : many.bytes();
-                    }
-                    return bytes;
+                    var sum = new Footprint.Sum();
+                    sum.visit(chunk, FOOTPRINT);
+                    return sum.bytes();
                 }
             };
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.NodeType;
@@ -105,10 +106,12 @@ public record NodeTable(
                 index);
     }
 
-    /** Approximate bytes in memory. */
-    public long bytes() {
-        return index.bytes()
-                + (ids == null ? 0 : ids.bytes())
-                + columns.stream().mapToLong(Column::bytes).sum();
+    void measure(Footprint.Visitor visitor) {
+        rows.bits().measure(visitor, Footprint.LONGS);
+        index.measure(visitor);
+        columns.forEach(column -> column.measure(visitor));
+        if (ids != null) {
+            ids.measure(visitor);
+        }
     }
 }

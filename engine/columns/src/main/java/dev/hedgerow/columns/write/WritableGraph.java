@@ -8,7 +8,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
-import dev.hedgerow.files.Row;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -56,9 +56,9 @@ public final class WritableGraph implements GraphData {
         return tables;
     }
 
-    /** The rows that make the base version equal to this one. */
-    public List<Row> rows() {
-        return new ChangedRows(base, tables).rows(changed);
+    /** The changes that make the base version equal to this one. */
+    public List<Change> changes() {
+        return new ChangedRows(base, tables).changes(changed);
     }
 
     /**

@@ -15,11 +15,9 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.TestEngine.Table;
 import dev.hedgerow.cypher.tck.ScenarioGraph;
-import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
@@ -29,6 +27,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -127,11 +126,18 @@ final class StoredGraph implements ScenarioGraph {
 
     private static void commit(Graph graph, WritableVersion writable, String text) {
         WritableVersion.Changes changes = writable.finish();
-        var rows = RowSource.of("scenario", changes.rows());
+        var statement = new Statement(text, changes.reads());
+        int schema = changes.version().schema().version();
         var _ =
-                graph.load(
-                                LoadRequest.of("main", List.of(rows), "test")
-                                        .computedBy(new Statement(text, changes.reads())))
+                graph.commit(
+                                new Statement.Write(
+                                        statement,
+                                        "main",
+                                        schema,
+                                        changes.rows(),
+                                        "",
+                                        "test",
+                                        Optional.empty()))
                         .orThrow();
     }
 

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.EntityKey;
@@ -31,6 +32,7 @@ import dev.hedgerow.graph.write.ReadCheck;
 import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.graph.write.TypedRows;
+import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,6 +46,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -69,16 +72,42 @@ public final class Loader {
 
     public WriteOutcome load(LoadRequest request) {
         try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
-            Violations violations = input.typing.violations();
-            if (!violations.isEmpty()) {
-                return violations.rejected();
-            }
-            return input.large ? commitLarge(input) : commit(input);
+            return write(input);
         } catch (Committer.SchemaChanged moved) {
             throw schemaChanged();
         } catch (WriteRejected rejected) {
             return rejected.outcome();
         }
+    }
+
+    /** See {@code Graph.commit}. */
+    public WriteOutcome commit(Statement.Write write) {
+        var request =
+                new LoadRequest(
+                        write.branch(),
+                        List.of(),
+                        write.message(),
+                        write.actor(),
+                        write.idempotencyKey(),
+                        (_, _) -> {});
+        RowMapper rowMapper = graphContext.rows(write.schemaVersion());
+        try (var input = new Input(request, Optional.of(write.statement()), rowMapper, false)) {
+            write.changes().forEach(input::add);
+            return write(input);
+        } catch (Committer.SchemaChanged moved) {
+            return new WriteOutcome.Conflict(
+                    new Writer(graphContext).head(write.branch()), List.of());
+        } catch (WriteRejected rejected) {
+            return rejected.outcome();
+        }
+    }
+
+    private WriteOutcome write(Input input) {
+        Violations violations = input.typing.violations();
+        if (!violations.isEmpty()) {
+            return violations.rejected();
+        }
+        return input.large ? commitLarge(input) : commit(input);
     }
 
     /**
@@ -152,7 +181,7 @@ public final class Loader {
         try (var now = graphContext.store().snapshot()) {
             version = BranchRecord.read(now, graphContext.id(), request.branch()).schemaVersion();
         }
-        var input = new Input(request, graphContext.rows(version), large);
+        var input = new Input(request, Optional.empty(), graphContext.rows(version), large);
         try {
             input.read();
             return input;
@@ -165,6 +194,7 @@ public final class Loader {
     /** The sources, and the state of the load. */
     private final class Input implements AutoCloseable {
         private final LoadRequest request;
+        private final Optional<Statement> statement;
         private final RowMapper rowMapper;
         private final RowValidator typing;
         private final ExternalSorter sorter;
@@ -173,7 +203,12 @@ public final class Loader {
         private long count;
         private boolean large;
 
-        Input(LoadRequest request, RowMapper rowMapper, boolean large) {
+        Input(
+                LoadRequest request,
+                Optional<Statement> statement,
+                RowMapper rowMapper,
+                boolean large) {
+            this.statement = statement;
             this.request = request;
             this.rowMapper = rowMapper;
             this.large = large;
@@ -199,13 +234,22 @@ public final class Loader {
         }
 
         private void add(Row row) {
-            if (request.idempotencyKey().isPresent() && request.statement().isEmpty()) {
+            if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, row);
             }
             typing.add(row);
             if (++count % PROGRESS_ROWS == 0) {
                 progress();
             }
+            sortIfLarge();
+        }
+
+        void add(Change change) {
+            typing.add(change);
+            sortIfLarge();
+        }
+
+        private void sortIfLarge() {
             large = large || typing.bytes() > graphContext.loads().transactionBytes();
             if (large) {
                 typing.take(this::sort);
@@ -237,13 +281,13 @@ public final class Loader {
                     request.message(),
                     request.actor(),
                     request.idempotencyKey(),
-                    request.statement()
-                            .map(statement ->
+                    statement
+                            .map(each ->
                                     IdempotencyRecord.digestOfStatement(
-                                            request.branch(), statement.text()))
+                                            request.branch(), each.text()))
                             .orElseGet(digest::digest),
                     TransactionOptions.TIMEOUT_MAX,
-                    request.statement().map(Statement::reads));
+                    statement.map(Statement::reads));
         }
 
         @Override
@@ -337,10 +381,10 @@ public final class Loader {
      * a rule only because of them, so it has to run again.
      */
     private Optional<WriteOutcome> outdated(BranchRecord branch, Input input) {
-        if (input.request.statement().isEmpty()) {
+        if (input.statement.isEmpty()) {
             return Optional.empty();
         }
-        var reads = input.request.statement().get().reads();
+        var reads = input.statement.get().reads();
         try {
             return graphContext
                     .store()
@@ -401,11 +445,8 @@ public final class Loader {
             Transaction tx, BulkLoad load, LoadWriter writer, BranchRecord branch, Input input) {
         BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch.name());
         check(now, branch, input);
-        input.request
-                .statement()
-                .ifPresent(statement ->
-                        ReadCheck.check(
-                                tx, graphContext.id(), now, input.rowMapper, statement.reads()));
+        input.statement.ifPresent(statement ->
+                ReadCheck.check(tx, graphContext.id(), now, input.rowMapper, statement.reads()));
         if (writer.counts().total() == 0) {
             return Optional.of(BranchOverlay.snapshot(graphContext.id(), now, tx).head());
         }

@@ -2,7 +2,10 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.load.LoadViolations;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
@@ -11,6 +14,7 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowIds;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
@@ -24,8 +28,10 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCheck.Mode;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +109,67 @@ public final class RowValidator {
                             .ifPresentOrElse(
                                     type -> add(edge, type),
                                     () -> unknown("edge", row, edge.type()));
+        }
+    }
+
+    /** Adds a change that a statement computed. Its values are typed, and its keys are complete. */
+    public void add(Change change) {
+        switch (change) {
+            case Change.OfNode node -> {
+                Node any = node.after().or(node::before).orElseThrow();
+                var ref =
+                        new NodeRef(
+                                any.type().number(),
+                                EntityKeyCodec.encode(any.type().key(), any.key()));
+                add(change, ref, node.before().map(Node::values), node.after().map(Node::values));
+            }
+            case Change.OfEdge edge -> {
+                Edge any = edge.after().or(edge::before).orElseThrow();
+                EdgeType type = any.type();
+                var ref =
+                        new EdgeRef(
+                                type.number(),
+                                EntityKeyCodec.encode(type.from().key(), any.from()),
+                                EntityKeyCodec.encode(type.to().key(), any.to()),
+                                EntityKeyCodec.encode(type.key(), any.key()));
+                add(change, ref, edge.before().map(Edge::values), edge.after().map(Edge::values));
+            }
+        }
+    }
+
+    private void add(
+            Change change,
+            Ref ref,
+            Optional<Map<Integer, Object>> before,
+            Optional<Map<Integer, Object>> after) {
+        TypeRowCodec type = rowMapper.of(ref);
+        Map<Integer, @Nullable Object> given = new HashMap<>();
+        for (Property property :
+                after.isPresent() ? type.type().properties() : List.<Property>of()) {
+            Object value = after.orElseThrow().get(property.number());
+            // a new row without a property would get its default
+            boolean named =
+                    before.isEmpty()
+                            ? value != null || property.defaultValue().isPresent()
+                            : !Objects.equals(value, before.get().get(property.number()));
+            if (named) {
+                given.put(property.number(), value);
+            }
+        }
+        RowOperation operation =
+                before.isEmpty()
+                        ? RowOperation.INSERT
+                        : after.isEmpty() ? RowOperation.DELETE : RowOperation.UPDATE;
+        String place = change.key().toString();
+        switch (type.check()
+                .checkTyped(given, place, before.isEmpty() ? Mode.WHOLE : Mode.PARTIAL)) {
+            case RowCheck.Row(Map<Integer, @Nullable Object> values) ->
+                    add(
+                            operation,
+                            ref,
+                            new Content(operation, type.check(), place, values, Tuple.of()),
+                            Optional.empty());
+            case RowCheck.Refused(List<Violation> refused) -> refused.forEach(violations::add);
         }
     }
 

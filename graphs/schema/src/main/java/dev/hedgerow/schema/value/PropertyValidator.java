@@ -74,6 +74,16 @@ public final class PropertyValidator {
         return null;
     }
 
+    /** Checks a value that has the property's type already, and returns it. */
+    @Nullable
+    public Object check(@Nullable Object typed, String place, Consumer<Violation> violations) {
+        if (typed == null) {
+            return read(null, place, violations);
+        }
+        obey(typed, place, violations);
+        return typed;
+    }
+
     private void obey(Object value, String place, Consumer<Violation> violations) {
         if (value instanceof List<?> list) {
             for (Object element : list) {

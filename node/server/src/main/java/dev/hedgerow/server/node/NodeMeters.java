@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -98,6 +99,7 @@ final class NodeMeters implements AutoCloseable {
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
+        registerVersions(meters);
         Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
                 .description("Bytes that running queries and imports hold")
                 .baseUnit("bytes")
@@ -201,5 +203,24 @@ final class NodeMeters implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void registerVersions(MeterRegistry meters) {
+        Gauge.builder("hedgerow.query.versions", () -> queries.versionStatistics().cached())
+                .description("Versions of graphs in memory: heads of branches and older commits")
+                .strongReference(true)
+                .register(meters);
+        FunctionCounter.builder(
+                        "hedgerow.query.versions.scanned",
+                        queries,
+                        each -> (double) each.versionStatistics().scanned())
+                .description("Versions for which a whole graph was read from the store")
+                .register(meters);
+        FunctionCounter.builder(
+                        "hedgerow.query.versions.derived",
+                        queries,
+                        each -> (double) each.versionStatistics().derived())
+                .description("Versions that were derived from another one and the changed rows")
+                .register(meters);
     }
 }

@@ -2,10 +2,16 @@ package dev.hedgerow.simulation.query;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.simulation.WorkloadStatistics;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /** The acknowledged commits and releases. It is outside of the simulated node. */
 final class History {
+    private static final int RECENT = 8;
+
+    private final List<CommitTimestamp> commits = new ArrayList<>();
     private final WorkloadStatistics.Counts counts = new WorkloadStatistics.Counts();
     private CommitTimestamp newest = CommitTimestamp.ZERO;
     private Optional<CommitTimestamp> release = Optional.empty();
@@ -18,7 +24,13 @@ final class History {
 
     void committed(CommitTimestamp commit) {
         newest = commit.isAfter(newest) ? commit : newest;
+        commits.add(commit);
         counts.acknowledge();
+    }
+
+    /** One of the last acknowledged commits. */
+    CommitTimestamp recent(RandomGenerator random) {
+        return commits.get(commits.size() - 1 - random.nextInt(Math.min(RECENT, commits.size())));
     }
 
     CommitTimestamp newest() {

@@ -55,8 +55,37 @@ final class QueryClient {
     void work(Session session) {
         while (true) {
             session.environment().clock().sleep(Duration.ofNanos(random.nextLong(4_000_000)));
-            ask(session);
+            if (random.nextInt(3) == 0) {
+                askPast(session);
+            } else {
+                ask(session);
+            }
         }
+    }
+
+    /** Reads one of the last commits, whose version is derived from an earlier or a later one. */
+    private void askPast(Session session) {
+        CommitTimestamp commit = history.recent(random);
+        QueryAnswer answer;
+        try {
+            answer =
+                    session.queries()
+                            .run(session.graph(), new ViewAddress.AtCommit(commit), REQUEST);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                requireAllowed(e);
+            }
+            return;
+        }
+        InvariantViolation.unless(
+                answer.commit().equals(commit), "a query of %s read %s", commit, answer.commit());
+        check(session, commit, answer.rows());
+    }
+
+    private static void requireAllowed(HedgerowException e) {
+        boolean allowed = ALLOWED.contains(e.failure()) || e.failure().kind().ours();
+        InvariantViolation.unless(
+                allowed && e.failure() != Failure.CORRUPT, "a query failed: %s", e);
     }
 
     void ask(Session session) {
@@ -68,9 +97,7 @@ final class QueryClient {
         try {
             answer = session.queries().run(session.graph(), ViewAddress.MAIN, REQUEST);
         } catch (HedgerowException e) {
-            boolean allowed = ALLOWED.contains(e.failure()) || e.failure().kind().ours();
-            InvariantViolation.unless(
-                    allowed && e.failure() != Failure.CORRUPT, "a query failed: %s", e);
+            requireAllowed(e);
             return;
         }
         history.counts().recover(1);

@@ -1,0 +1,289 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.chunk.ChunkLedger;
+import dev.hedgerow.graph.Commit.Lineage;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions in memory, by commit. Chunks that versions share count once. Not thread-safe.
+ *
+ * <p>A version is evicted in three cases:
+ *
+ * <ul>
+ *   <li>It was used only as the head of its branch, and the branch has moved.
+ *   <li>It is cheap to derive again, and the versions of its graph need much more than the graph
+ *       once. Otherwise a thousand branches would evict another graph that takes seconds to scan.
+ *   <li>All versions together exceed the budget.
+ * </ul>
+ *
+ * <p>The last two evict in LRU order. A version that a query holds counts until it is released,
+ * whether it is cached or not.
+ */
+final class VersionCache {
+    /** A version is cheap if deriving it costs at most this much: a few milliseconds. */
+    static final long CHEAP = 1_024;
+
+    /** The cost of a version that was not derived. */
+    static final long SCANNED = Integer.MAX_VALUE;
+
+    /**
+     * Cheap versions can add this share of their graph, which keeps the sum below twice the graph.
+     */
+    private static final double CHEAP_SHARE = 0.75;
+
+    /** Those of a small graph can use this share of the budget. */
+    private static final int BUDGET_SHARE = 64;
+
+    private final long budget;
+    private final Map<GraphId, Family> families = new HashMap<>();
+
+    /** The versions that count: cached or held. */
+    private final Map<GraphVersion, Entry> charged = new IdentityHashMap<>();
+
+    /** The cached versions of all graphs, the least recently used first. */
+    private final LinkedHashSet<Entry> order = new LinkedHashSet<>();
+
+    private long bytes;
+
+    /** The versions of one graph. */
+    private static final class Family {
+        private final GraphId graph;
+        private final ChunkLedger ledger = new ChunkLedger();
+
+        /** The least recently used first. */
+        private final LinkedHashMap<CommitTimestamp, Entry> cached = new LinkedHashMap<>();
+
+        /** By the number of the branch on which the commit was made. */
+        private final Map<Long, Entry> newest = new HashMap<>();
+
+        Family(GraphId graph) {
+            this.graph = graph;
+        }
+    }
+
+    private static final class Entry {
+        private final Family family;
+        private final GraphVersion version;
+        private ChunkLedger.Charge charge;
+
+        /** Of deriving it from a version that was not evicted with it. */
+        private long cost;
+
+        /** Whether it was used for anything but the head of its branch. */
+        private boolean shared;
+
+        private int holders;
+
+        Entry(Family family, GraphVersion version, ChunkLedger.Charge charge) {
+            this.family = family;
+            this.version = version;
+            this.charge = charge;
+        }
+
+        long branch() {
+            return version.lineage().tip().branch();
+        }
+    }
+
+    VersionCache(long budget) {
+        this.budget = budget;
+    }
+
+    /**
+     * The version of a commit.
+     *
+     * @param asHead whether it is wanted as the head of its own branch, so that a later one will do
+     */
+    @Nullable GraphVersion find(GraphId graph, Lineage wanted, boolean asHead) {
+        Family family = families.get(graph);
+        if (family == null) {
+            return null;
+        }
+        Entry entry = asHead ? family.newest.get(wanted.tip().branch()) : null;
+        if (entry == null || wanted.commit().isAfter(entry.version.commit())) {
+            entry = family.cached.get(wanted.commit());
+        }
+        if (entry == null) {
+            return null;
+        }
+        entry.shared |= !asHead;
+        touch(entry);
+        return entry.version;
+    }
+
+    private void touch(Entry entry) {
+        order.addLast(entry);
+        entry.family.cached.putLast(entry.version.commit(), entry);
+    }
+
+    /**
+     * Up to three versions from which a commit may be cheap to derive, judged by time: its nearest
+     * ancestor, the nearest later commit of the branches that it follows, and the nearest commit of
+     * another branch.
+     */
+    List<GraphVersion> neighbours(GraphId graph, Lineage target) {
+        Family family = families.get(graph);
+        if (family == null) {
+            return List.of();
+        }
+        var nearest = new @Nullable GraphVersion[3];
+        var times = new long[nearest.length];
+        for (Entry entry : family.cached.values()) {
+            long commit = entry.version.commit().value();
+            long common = entry.version.lineage().commonUntil(target).value();
+            int kind = commit == common ? 0 : target.follows(entry.branch()) ? 1 : 2;
+            long time = (commit - common) + (target.commit().value() - common);
+            if (nearest[kind] == null || time < times[kind]) {
+                nearest[kind] = entry.version;
+                times[kind] = time;
+            }
+        }
+        return Stream.of(nearest).filter(Objects::nonNull).toList();
+    }
+
+    /**
+     * Caches a version, unless its commit has one.
+     *
+     * @param cost of deriving it, or {@link #SCANNED}
+     * @param asHead as for {@link #find}
+     * @return the cached version
+     */
+    GraphVersion add(GraphId graph, GraphVersion version, long cost, boolean asHead) {
+        GraphVersion known = find(graph, version.lineage(), asHead);
+        if (known != null) {
+            return known;
+        }
+        Entry entry = charge(graph, version);
+        entry.cost = cost;
+        entry.shared = !asHead;
+        touch(entry);
+        Entry previous = entry.family.newest.get(entry.branch());
+        if (previous == null || version.commit().isAfter(previous.version.commit())) {
+            entry.family.newest.put(entry.branch(), entry);
+            if (previous != null && !previous.shared) {
+                entry.cost = Math.min(SCANNED, cost + previous.cost);
+                evict(previous);
+            }
+        }
+        evictCheap(entry);
+        evictOldest();
+        return version;
+    }
+
+    private Entry charge(GraphId graph, GraphVersion version) {
+        Entry entry = charged.get(version);
+        if (entry == null) {
+            Family family = families.computeIfAbsent(graph, Family::new);
+            long before = family.ledger.bytes();
+            entry = new Entry(family, version, family.ledger.add(version.tables()::measure));
+            bytes += family.ledger.bytes() - before;
+            charged.put(version, entry);
+        }
+        return entry;
+    }
+
+    private void evictCheap(Entry added) {
+        Family family = added.family;
+        long graph = added.version.size().counted();
+        long allowed = graph + Math.max((long) (CHEAP_SHARE * graph), budget / BUDGET_SHARE);
+        while (family.ledger.bytes() > allowed) {
+            Entry victim = first(family.cached.values(), each -> each.cost <= CHEAP);
+            if (victim == null) {
+                return;
+            }
+            evict(victim);
+        }
+    }
+
+    private void evictOldest() {
+        while (bytes > budget) {
+            Entry victim = first(order, _ -> true);
+            if (victim == null) {
+                return;
+            }
+            evict(victim);
+        }
+    }
+
+    /** The most recently used version stays, and evicting one that is held would free nothing. */
+    private @Nullable Entry first(Iterable<Entry> entries, Predicate<Entry> condition) {
+        for (Entry each : entries) {
+            if (each.holders == 0 && !each.equals(order.getLast()) && condition.test(each)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    private void evict(Entry entry) {
+        order.remove(entry);
+        entry.family.cached.remove(entry.version.commit());
+        entry.family.newest.remove(entry.branch(), entry);
+        dischargeIfUnused(entry);
+    }
+
+    private void dischargeIfUnused(Entry entry) {
+        if (entry.holders > 0 || order.contains(entry)) {
+            return;
+        }
+        ChunkLedger ledger = entry.family.ledger;
+        long before = ledger.bytes();
+        ledger.remove(entry.charge);
+        bytes += ledger.bytes() - before;
+        charged.remove(entry.version);
+        if (ledger.bytes() == 0) {
+            families.remove(entry.family.graph);
+        }
+    }
+
+    /** Evicts the versions of a graph that meet a condition. */
+    void evict(GraphId graph, Predicate<GraphVersion> condition) {
+        Family family = families.get(graph);
+        if (family != null) {
+            for (Entry entry : new ArrayList<>(family.cached.values())) {
+                if (condition.test(entry.version)) {
+                    evict(entry);
+                }
+            }
+        }
+    }
+
+    /** Counts a version until it is released as often as it was held. */
+    void hold(GraphId graph, GraphVersion version) {
+        charge(graph, version).holders++;
+        evictOldest();
+    }
+
+    void release(GraphVersion version) {
+        Entry entry = Objects.requireNonNull(charged.get(version));
+        entry.holders--;
+        dischargeIfUnused(entry);
+        evictOldest();
+    }
+
+    boolean contains(GraphVersion version) {
+        return order.contains(charged.get(version));
+    }
+
+    /** The number of cached versions. */
+    int size() {
+        return order.size();
+    }
+
+    /** Approximate bytes of all cached and held versions. */
+    long bytes() {
+        return bytes;
+    }
+}
