@@ -78,6 +78,9 @@ final class VersionCache {
         private final GraphVersion version;
         private ChunkLedger.Charge charge;
 
+        /** How many indexes the charge includes. */
+        private int indexes;
+
         /** Of deriving it from a version that was not evicted with it. */
         private long cost;
 
@@ -187,7 +190,9 @@ final class VersionCache {
         if (entry == null) {
             Family family = families.computeIfAbsent(graph, Family::new);
             long before = family.ledger.bytes();
+            int indexes = version.tables().builtIndexes();
             entry = new Entry(family, version, family.ledger.add(version.tables()::measure));
+            entry.indexes = indexes;
             bytes += family.ledger.bytes() - before;
             charged.put(version, entry);
         }
@@ -269,8 +274,23 @@ final class VersionCache {
     void release(GraphVersion version) {
         Entry entry = Objects.requireNonNull(charged.get(version));
         entry.holders--;
+        if (order.contains(entry) && entry.indexes != version.tables().builtIndexes()) {
+            recharge(entry);
+            evictCheap(entry);
+        }
         dischargeIfUnused(entry);
         evictOldest();
+    }
+
+    /** Counts the indexes that queries have built on first use. */
+    private void recharge(Entry entry) {
+        ChunkLedger ledger = entry.family.ledger;
+        long before = ledger.bytes();
+        ChunkLedger.Charge old = entry.charge;
+        entry.indexes = entry.version.tables().builtIndexes();
+        entry.charge = ledger.add(entry.version.tables()::measure);
+        ledger.remove(old);
+        bytes += ledger.bytes() - before;
     }
 
     boolean contains(GraphVersion version) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -420,6 +422,24 @@ class DerivedVersionsTest {
 
         assertThat(held).isEqualTo(bytes).isPositive();
         assertThat(versions.bytes()).isZero();
+    }
+
+    @Test
+    void indexCountsWhenAQueryHasBuiltIt() {
+        write("main", IntStream.range(0, 2_000).mapToObj(id -> item(id, "a")).toList());
+        GraphVersion version = get(ViewAddress.MAIN);
+        long bytes = versions.bytes();
+
+        var _ =
+                versions.holding(
+                        graph.id(),
+                        version,
+                        () ->
+                                version.data()
+                                        .nodes(_ -> true)
+                                        .ordered("id", ValueRange.ALL, false, () -> {}));
+
+        assertThat(versions.bytes() - bytes).isBetween(8_000L, 10_000L);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hedgerow.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
@@ -61,6 +62,43 @@ class ManyChangesTest {
             long many = create(version, environment, 80_000);
             System.out.printf("%,d and %,d microseconds%n", few / 1_000, many / 1_000);
             assertThat(many).isLessThan(20 * few);
+        }
+    }
+
+    /**
+     * Applying the pending changes for each seek would copy a chunk and rebase the index each time.
+     */
+    @Test
+    void seeksByValueFindNewNodesWithoutApplyingThem() {
+        Environment environment = Environment.system();
+        try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
+            String schema = "node Item { mail: String @unique }";
+            var graph =
+                    new Graphs(store, environment)
+                            .create(new CreateGraph("default", "items", schema, "items.pg", "ann"));
+            GraphVersion version =
+                    new GraphVersions(environment.clock(), 64 << 20)
+                            .get(
+                                    graph,
+                                    ViewAddress.MAIN,
+                                    environment.clock().deadline(Duration.ofMinutes(1)));
+            var writable = new WritableVersion(version, environment);
+            GraphWriter writer = writable.data().writer().orElseThrow();
+            var items = writable.data().nodes(_ -> true);
+            var found = new long[2];
+            for (int i = 0; i < 2_000; i++) {
+                String mail = "m" + i % 1_000;
+                int count =
+                        items.seek(Map.of("mail", ValueRange.point(mail)), () -> {}).next(found);
+                assertThat(count).isEqualTo(i / 1_000);
+                if (count == 0) {
+                    var _ = writer.createNode(Set.of("Item"), Map.of("mail", mail));
+                }
+            }
+
+            // the size is that of the tables
+            assertThat(items.size()).isZero();
+            assertThat(writable.finish().rows()).hasSize(1_000);
         }
     }
 }

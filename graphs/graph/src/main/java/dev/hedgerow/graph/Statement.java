@@ -1,10 +1,14 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Cypher statement that computed the rows of a write, with its read set. The write is refused
@@ -44,16 +48,19 @@ public record Statement(String text, ReadSet reads) {
      * @param types node and edge types whose rows were all read
      * @param entities single nodes and edges, whether they existed or not
      * @param adjacencies edges of single nodes
+     * @param searches by the values of a property
      */
     public record ReadSet(
             CommitTimestamp at,
             Set<String> types,
             List<EntityKey> entities,
-            List<Adjacency> adjacencies) {
+            List<Adjacency> adjacencies,
+            List<Search> searches) {
         public ReadSet {
             types = Set.copyOf(types);
             entities = List.copyOf(entities);
             adjacencies = List.copyOf(adjacencies);
+            searches = List.copyOf(searches);
         }
 
         /** The names of the types of which anything was read. */
@@ -61,8 +68,22 @@ public record Statement(String text, ReadSet reads) {
             Set<String> touched = new HashSet<>(types);
             entities.forEach(key -> touched.add(key.type()));
             adjacencies.forEach(each -> touched.add(each.edgeType()));
+            searches.forEach(each -> touched.add(each.type().name()));
             return touched;
         }
+
+        /**
+         * All searches for nodes by one property: a predicate lock, which detects phantoms (Eswaran
+         * et al., CACM 1976). The nodes that were found are among the entities of the read set.
+         *
+         * @param matches whether a typed value, or null, was sought
+         * @param values the typed values, if only single values were sought
+         */
+        public record Search(
+                NodeType type,
+                Property property,
+                Predicate<@Nullable Object> matches,
+                Optional<List<Object>> values) {}
 
         /**
          * The edges of one type that leave or enter a node.

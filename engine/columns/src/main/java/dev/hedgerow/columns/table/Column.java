@@ -302,6 +302,10 @@ public final class Column {
     void measure(Footprint.Visitor visitor) {
         visitor.visit(dictionary, Dictionary::bytes);
         chunks.measure(visitor, Chunk::bytes);
+        SortedRows sorted = index.built();
+        if (sorted != null) {
+            visitor.visit(sorted, SortedRows.FOOTPRINT);
+        }
     }
 
     Column in(ChunkFile file) {

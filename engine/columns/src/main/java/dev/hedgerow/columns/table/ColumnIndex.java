@@ -27,6 +27,11 @@ public final class ColumnIndex {
         this.lineage = lineage;
     }
 
+    /** The sorted rows, if a query has needed them. */
+    @Nullable SortedRows built() {
+        return rows;
+    }
+
     /** The index of another version of the column. */
     ColumnIndex derived() {
         return new ColumnIndex(lineage);

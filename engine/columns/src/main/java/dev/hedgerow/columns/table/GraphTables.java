@@ -96,6 +96,26 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
         edges.forEach(table -> table.measure(visitor));
     }
 
+    /** The number of indexes that queries have built. When it grows, so does the memory. */
+    public int builtIndexes() {
+        int built = 0;
+        for (NodeTable table : nodes) {
+            built += builtIndexes(table.columns());
+        }
+        for (EdgeTable table : edges) {
+            built += builtIndexes(table.columns());
+        }
+        return built;
+    }
+
+    private static int builtIndexes(List<Column> columns) {
+        int built = 0;
+        for (Column column : columns) {
+            built += column.index().built() == null ? 0 : 1;
+        }
+        return built;
+    }
+
     /** Approximate bytes in memory, including those that other versions share. */
     public long bytes() {
         var sum = new Footprint.Sum();

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.cypher.ValueRange;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,21 @@ public final class SortedRows {
 
     /** Moving a row costs about as much as sorting so many. */
     private static final int ROWS_PER_MOVE = 16;
+
+    static final Footprint<SortedRows> FOOTPRINT =
+            new Footprint<>() {
+                @Override
+                public long bytes(SortedRows index) {
+                    return 56 + 8L * index.leaves.length;
+                }
+
+                @Override
+                public void children(SortedRows index, Visitor visitor) {
+                    for (int[] leaf : index.leaves) {
+                        visitor.visit(leaf, INTEGERS);
+                    }
+                }
+            };
 
     private final Column column;
 

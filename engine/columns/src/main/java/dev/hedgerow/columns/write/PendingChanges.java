@@ -4,6 +4,7 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TableEditor;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
@@ -15,9 +16,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +38,24 @@ final class PendingChanges {
     private final Map<Long, long[]> ends = new HashMap<>();
     private final Map<EntityKey, Long> numbers = new HashMap<>();
     private final Set<Long> connected = new HashSet<>();
+    private final List<ValueIndex> indexes = new ArrayList<>();
     private final int[] newNodes;
     private final int[] newRelationships;
+
+    /**
+     * The pending nodes of a type by the values that they have or had in one property.
+     *
+     * @param type its place
+     */
+    private record ValueIndex(int type, String property, NavigableMap<Object, Set<Long>> nodes) {
+        void add(long number, PendingEntity node) {
+            Object value =
+                    TablesGraph.place(number) == type ? node.properties().get(property) : null;
+            if (value != null) {
+                nodes.computeIfAbsent(value, _ -> new LinkedHashSet<>()).add(number);
+            }
+        }
+    }
 
     PendingChanges(GraphTables tables) {
         this.tables = tables;
@@ -65,6 +88,42 @@ final class PendingChanges {
         return numbers.get(key);
     }
 
+    /**
+     * The new and changed nodes of a type with a value in a range. The first search by a property
+     * indexes them, so that a {@code MERGE} of many rows need not apply the changes for each row.
+     */
+    long[] find(int type, String property, ValueRange range) {
+        NavigableMap<Object, Set<Long>> index = index(type, property).nodes();
+        Object lower = range.lower();
+        var found = LongStream.builder();
+        for (var entry :
+                (lower == null ? index : index.tailMap(lower, range.includesLower())).entrySet()) {
+            if (range.endsBefore(entry.getKey())) {
+                break;
+            }
+            entry.getValue().removeIf(number -> !has(number, property, entry.getKey()));
+            entry.getValue().forEach(found::add);
+        }
+        return found.build().toArray();
+    }
+
+    private boolean has(long number, String property, Object value) {
+        PendingEntity node = Objects.requireNonNull(nodes.get(number));
+        return !node.isDeleted() && ValueRange.order(node.properties().get(property), value) == 0;
+    }
+
+    private ValueIndex index(int type, String property) {
+        for (ValueIndex each : indexes) {
+            if (each.type() == type && each.property().equals(property)) {
+                return each;
+            }
+        }
+        var index = new ValueIndex(type, property, new TreeMap<>(ValueRange::order));
+        nodes.forEach(index::add);
+        indexes.add(index);
+        return index;
+    }
+
     /** Whether relationships of a node were created or deleted. */
     boolean isConnected(long node) {
         return connected.contains(node);
@@ -74,7 +133,7 @@ final class PendingChanges {
         int place = tables.nodeType(node.type().name());
         int row = tables.nodes().get(place).rows().size() + newNodes[place]++;
         long number = TablesGraph.base(place) | row;
-        nodes.put(number, node);
+        putNode(number, node);
         numbers.put(node.key(), number);
         return number;
     }
@@ -94,6 +153,7 @@ final class PendingChanges {
     /** Sets the state of a node; a deleted one must be in the tables. */
     void putNode(long number, PendingEntity node) {
         nodes.put(number, node);
+        indexes.forEach(index -> index.add(number, node));
         if (node.isDeleted()) {
             numbers.put(node.key(), GraphData.NONE);
         }

@@ -4,13 +4,17 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +29,7 @@ final class ReadLog {
     private final GraphTables base;
     private final Set<String> types = new HashSet<>();
     private final Set<EntityKey.NodeKey> absent = new HashSet<>();
+    private final Map<List<Integer>, SoughtValues> searches = new LinkedHashMap<>();
     private final BitSet[] nodes;
     private final BitSet[] relationships;
     private final BitSet[] outgoing;
@@ -73,6 +78,14 @@ final class ReadLog {
         absent.add(key);
     }
 
+    /** A search for the nodes of a type, by its place. The caller adds the nodes that it finds. */
+    void addSearch(int type, Property property, ValueRange range) {
+        searches.computeIfAbsent(
+                        List.of(type, property.number()),
+                        _ -> new SoughtValues(base.nodes().get(type).type(), property))
+                .add(range);
+    }
+
     /** The relationships of a node in one direction, by the place of their type. */
     void addNeighbours(int type, boolean isOutgoing, long node) {
         int row = TablesGraph.row(node);
@@ -90,6 +103,14 @@ final class ReadLog {
             entities.addAll(absent);
         } else {
             absent.forEach(key -> whole.add(key.type()));
+        }
+        var sought = new ArrayList<ReadSet.Search>();
+        for (SoughtValues each : searches.values()) {
+            if (each.size() <= max) {
+                sought.add(each.search());
+            } else {
+                whole.add(each.type().name());
+            }
         }
         for (int i = 0; i < nodes.length; i++) {
             NodeTable table = base.nodes().get(i);
@@ -112,7 +133,7 @@ final class ReadLog {
             adjacencies.addAll(adjacencies(table, table.type().from().name(), outgoing[i], true));
             adjacencies.addAll(adjacencies(table, table.type().to().name(), incoming[i], false));
         }
-        return new ReadSet(at, whole, entities, adjacencies);
+        return new ReadSet(at, whole, entities, adjacencies, sought);
     }
 
     private List<ReadSet.Adjacency> adjacencies(
@@ -139,6 +160,10 @@ final class ReadLog {
         return Stream.of(nodes, relationships, outgoing, incoming)
                         .flatMap(Stream::of)
                         .mapToLong(BitSet::cardinality)
+                        .filter(size -> size <= max)
+                        .sum()
+                + searches.values().stream()
+                        .mapToLong(SoughtValues::size)
                         .filter(size -> size <= max)
                         .sum()
                 + (absent.size() <= max ? absent.size() : 0);

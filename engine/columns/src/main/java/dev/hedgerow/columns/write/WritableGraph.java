@@ -96,6 +96,11 @@ public final class WritableGraph implements GraphData {
         check = checkDeadline;
     }
 
+    /** Ends the statement if it was cancelled or its deadline has passed. */
+    void check() {
+        check.run();
+    }
+
     /** Applies the pending changes to the tables. */
     TablesGraph apply() {
         if (!pending.isEmpty()) {

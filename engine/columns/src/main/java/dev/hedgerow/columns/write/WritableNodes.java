@@ -2,19 +2,29 @@ package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.read.KeyValues;
 import dev.hedgerow.columns.read.TablesGraph;
-import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
-import java.util.Arrays;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
-/** Nodes of a writable graph. Searches by key do not apply pending changes, which costs more. */
+/**
+ * Nodes of a writable graph. A seek combines the tables with the pending changes instead of
+ * applying them, which costs more. It puts only its key or one of its ranges into the read set,
+ * with the nodes in it.
+ */
 final class WritableNodes implements NodeSet {
     private final WritableGraph graph;
     private final Predicate<Set<String>> labels;
@@ -40,49 +50,133 @@ final class WritableNodes implements NodeSet {
 
     @Override
     public Cursor scan() {
-        return readAll().scan();
-    }
-
-    /** The nodes with all pending changes; their types join the read set. */
-    private NodeSet readAll() {
         for (int i = 0; i < graph.tables().nodes().size(); i++) {
             if (isSelected(i)) {
                 graph.reads().addNodes(i);
             }
         }
-        return graph.apply().nodes(labels);
+        return graph.apply().nodes(labels).scan();
     }
 
     @Override
     public Cursor ordered(
             String property, ValueRange range, boolean descending, Runnable checkpoint) {
-        return readAll().ordered(property, range, descending, checkpoint);
+        for (int i = 0; i < graph.tables().nodes().size(); i++) {
+            if (isSelected(i)) {
+                graph.reads().addSearch(i, type(i).property(property).orElseThrow(), range);
+            }
+        }
+        return recorded(
+                graph.apply().nodes(labels).ordered(property, range, descending, checkpoint),
+                _ -> true);
+    }
+
+    private NodeType type(int place) {
+        return graph.tables().nodes().get(place).type();
     }
 
     @Override
     public Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
-        List<NodeTable> tables = graph.tables().nodes();
-        var found = new long[tables.size()];
-        int count = 0;
-        for (int i = 0; i < found.length; i++) {
+        if (ranges.isEmpty() || ranges.containsValue(ValueRange.ALL)) {
+            return scan();
+        }
+        var cursors = new ArrayDeque<Cursor>();
+        for (int i = 0; i < graph.tables().nodes().size(); i++) {
             if (!isSelected(i)) {
                 continue;
             }
-            if (!KeyValues.isComplete(tables.get(i).type().key(), ranges)) {
-                return readAll().seek(ranges, checkpoint);
-            }
-            List<Object> key = KeyValues.of(tables.get(i).type().key(), ranges);
-            if (!key.isEmpty()) {
-                var identity = new EntityKey.NodeKey(tables.get(i).type().name(), key);
-                long number = graph.find(identity);
-                if (number == GraphData.NONE) {
-                    graph.reads().addAbsent(identity);
-                } else {
-                    graph.reads().addNode(number);
-                    found[count++] = number;
-                }
+            NodeType type = type(i);
+            if (KeyValues.isComplete(type.key(), ranges)) {
+                cursors.add(byKey(type, KeyValues.of(type.key(), ranges)));
+            } else if (ranges.keySet().stream().allMatch(name -> type.property(name).isPresent())) {
+                byValue(i, ranges, checkpoint, cursors);
             }
         }
-        return Cursor.of(Arrays.copyOf(found, count));
+        return nodes -> {
+            for (; !cursors.isEmpty(); cursors.removeFirst()) {
+                int count = cursors.getFirst().next(nodes);
+                if (count > 0) {
+                    return count;
+                }
+            }
+            return 0;
+        };
+    }
+
+    private Cursor byKey(NodeType type, List<Object> key) {
+        if (key.isEmpty()) {
+            return Cursor.EMPTY;
+        }
+        var identity = new EntityKey.NodeKey(type.name(), key);
+        long number = graph.find(identity);
+        if (number == GraphData.NONE) {
+            graph.reads().addAbsent(identity);
+            return Cursor.EMPTY;
+        }
+        graph.reads().addNode(number);
+        return Cursor.of(number);
+    }
+
+    /**
+     * Seeks by one property only. A node that another range excludes would be missing in the read
+     * set, although a change of that property alone can make it match.
+     */
+    private void byValue(
+            int place, Map<String, ValueRange> ranges, Runnable checkpoint, Deque<Cursor> into) {
+        NodeType type = type(place);
+        Set<String> own = graph.data().labels(TablesGraph.base(place));
+        NodeSet stored = graph.data().nodes(own::equals);
+        Property property =
+                type.properties().stream()
+                        .filter(each -> ranges.containsKey(each.name()))
+                        .max(
+                                Comparator.comparingInt(
+                                        each -> selectivity(type, stored, each, ranges)))
+                        .orElseThrow();
+        ValueRange range = Objects.requireNonNull(ranges.get(property.name()));
+        graph.reads().addSearch(place, property, range);
+
+        PendingChanges pending = graph.pending();
+        Column column =
+                Objects.requireNonNull(graph.tables().nodes().get(place).column(property.name()));
+        long[] changed = pending.find(place, property.name(), range);
+        Cursor unchanged = stored.seek(Map.of(property.name(), range), checkpoint);
+        into.add(
+                recorded(
+                        unchanged,
+                        node ->
+                                pending.node(node) == null
+                                        && range.contains(column.get(TablesGraph.row(node)))));
+        into.add(recorded(Cursor.of(changed), _ -> true));
+    }
+
+    /** A rank: an index before none, then one value before a range, then a unique property. */
+    private static int selectivity(
+            NodeType type, NodeSet nodes, Property property, Map<String, ValueRange> ranges) {
+        boolean point = ranges.getOrDefault(property.name(), ValueRange.ALL).point() != null;
+        boolean unique =
+                type.shape().uniques().stream()
+                        .anyMatch(each -> each.properties().equals(List.of(property.number())));
+        return (nodes.isIndexed(property.name()) ? 4 : 0) + (point ? 2 : 0) + (unique ? 1 : 0);
+    }
+
+    /** The nodes that meet a condition; they join the read set. */
+    private Cursor recorded(Cursor candidates, LongPredicate condition) {
+        return nodes -> {
+            for (int count = candidates.next(nodes); count > 0; count = candidates.next(nodes)) {
+                int found = 0;
+                for (int i = 0; i < count; i++) {
+                    if (condition.test(nodes[i])) {
+                        graph.reads().addNode(nodes[i]);
+                        nodes[found++] = nodes[i];
+                    }
+                }
+                if (found > 0) {
+                    return found;
+                }
+                graph.check();
+            }
+            return 0;
+        };
     }
 }

@@ -10,16 +10,22 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +35,10 @@ import java.util.Set;
  * Optimistic concurrency control for statements: refuses a commit if a later one changed what its
  * statement read. The log tells what was committed between the statement and the transaction; the
  * conflict check of the store covers the rest.
+ *
+ * <p>A search by value conflicts with a logged change of a node that has a sought value now. For
+ * the store, it is a read of the entries of a {@code @unique} or {@code @index}, or else of the
+ * whole type. That can be coarser, because it only repeats the transaction and not the statement.
  */
 public final class ReadCheck {
     private final CommitTimestamp at;
@@ -36,6 +46,8 @@ public final class ReadCheck {
     private final Map<Integer, EntityType> types = new HashMap<>();
     private final Set<Ref> entities = new HashSet<>();
     private final Set<Adjacency> adjacencies = new HashSet<>();
+
+    private final Map<Integer, List<ReadSet.Search>> searches = new LinkedHashMap<>();
 
     private record Adjacency(int type, Tuple node, boolean outgoing) {}
 
@@ -47,6 +59,9 @@ public final class ReadCheck {
             types.put(type.number(), type);
         }
         reads.entities().forEach(key -> entities.add(ref(key)));
+        for (ReadSet.Search each : reads.searches()) {
+            searches.computeIfAbsent(each.type().number(), _ -> new ArrayList<>()).add(each);
+        }
         for (ReadSet.Adjacency each : reads.adjacencies()) {
             EdgeType type = edge(each.edgeType());
             NodeType end = each.outgoing() ? type.from() : type.to();
@@ -75,7 +90,7 @@ public final class ReadCheck {
                         now,
                         check.at,
                         ref -> {
-                            if (check.contains(ref)) {
+                            if (check.contains(ref) || check.isPhantom(now, ref)) {
                                 changed.add(rowMapper.key(ref).toString());
                             }
                             return changed.isEmpty();
@@ -114,12 +129,65 @@ public final class ReadCheck {
     private void depend(Transaction tx, BranchKeys space) {
         types.values().forEach(type -> tx.addReadConflict(space.rows(type)));
         entities.forEach(ref -> tx.addReadConflict(space.row(ref)));
+        searches.values().forEach(list -> list.forEach(search -> depend(tx, space, search)));
         for (Adjacency each : adjacencies) {
             tx.addReadConflict(
                     each.outgoing()
                             ? space.outgoing(each.type(), each.node())
                             : space.incoming(each.type(), each.node()));
         }
+    }
+
+    /** Reads the keys that a writer changes when a node gets a sought value. */
+    private void depend(Transaction tx, BranchKeys space, ReadSet.Search search) {
+        int type = search.type().number();
+        List<Property> property = List.of(search.property());
+        TypeRowCodec codec = rowMapper.of(search.type());
+        for (Constraint.Unique unique : codec.uniques()) {
+            // a node with a null has no entry
+            if (unique.properties().equals(List.of(search.property().number()))
+                    && !search.matches().test(null)) {
+                if (search.values().isEmpty()) {
+                    tx.addReadConflict(space.uniques(type, unique.number()));
+                }
+                for (Object value : search.values().orElse(List.of())) {
+                    Tuple entry =
+                            Tuple.of(unique.number())
+                                    .with(EntityKeyCodec.encode(property, List.of(value)));
+                    tx.addReadConflict(space.unique(type, entry));
+                }
+                return;
+            }
+        }
+        // writers maintain an index also while it is incomplete
+        for (Constraint.Index index : codec.indexes()) {
+            if (index.properties().getFirst() == search.property().number()) {
+                Tuple all = Tuple.of(index.number());
+                if (search.values().isEmpty()) {
+                    tx.addReadConflict(space.indexed(type, all));
+                }
+                for (Object value : search.values().orElse(List.of())) {
+                    tx.addReadConflict(
+                            space.indexed(type, all.with(KeyCodec.index(List.of(value)))));
+                }
+                return;
+            }
+        }
+        tx.addReadConflict(space.rows(search.type()));
+    }
+
+    private boolean isPhantom(BranchOverlay now, Ref ref) {
+        List<ReadSet.Search> ofType = searches.get(ref.type());
+        if (ofType == null) {
+            return false;
+        }
+        return now.get(space -> space.row(ref))
+                .map(entry -> rowMapper.values(ref, entry.value()))
+                .filter(values ->
+                        ofType.stream()
+                                .anyMatch(each ->
+                                        each.matches().test(values.get(each.property().number()))))
+                .isPresent();
     }
 
     private boolean contains(Ref ref) {

@@ -46,7 +46,7 @@ public final class MatchingRowSearch {
                 case MatchingRows matching -> search.add(matching);
             }
         }
-        var reads = new ReadSet(view.commit(), search.types, List.of(), List.of());
+        var reads = new ReadSet(view.commit(), search.types, List.of(), List.of(), List.of());
         return new Found(search.rows, reads);
     }
 

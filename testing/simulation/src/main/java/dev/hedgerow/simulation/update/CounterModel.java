@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** The graph as maps. It executes statements one after the other. */
 final class CounterModel {
@@ -58,11 +59,10 @@ final class CounterModel {
                 links.removeIf(link -> link.startsWith(a + "->") || link.endsWith("->" + a));
                 yield List.of(count);
             }
-            case SUM -> {
-                long sum = counters.values().stream().mapToLong(Long::longValue).sum();
-                totals.put(statement.number(), sum);
-                yield List.of(sum);
-            }
+            case SUM -> total(statement, values().sum());
+            case SEEK -> total(statement, values().filter(value -> value == b).count());
+            case SEEK_RANGE -> total(statement, values().filter(value -> value >= by).count());
+            case RESET -> changed(a, b);
             case CONNECT -> {
                 if (!both) {
                     yield List.of();
@@ -82,6 +82,15 @@ final class CounterModel {
             }
             case COUNT -> changed(a, outgoing(a) + 10 * incoming(a));
         };
+    }
+
+    private LongStream values() {
+        return counters.values().stream().mapToLong(Long::longValue);
+    }
+
+    private List<Long> total(Statement statement, long sum) {
+        totals.put(statement.number(), sum);
+        return List.of(sum);
     }
 
     /** Sets the value of a counter if it exists. */

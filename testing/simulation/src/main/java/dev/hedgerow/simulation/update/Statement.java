@@ -16,7 +16,7 @@ record Statement(Kind kind, long number, long a, long b, long by) {
 
     static final String SCHEMA =
             """
-            node Counter { id: I64 @key  value: I64 }
+            node Counter { id: I64 @key  value: I64 @index }
             node Total { id: I64 @key  sum: I64 }
             edge Next: Counter -> Counter
             """;
@@ -52,6 +52,17 @@ record Statement(Kind kind, long number, long a, long b, long by) {
                 MATCH (a:Counter {id: $a})
                 SET a.value = COUNT { (a)-[:Next]->() } + 10 * COUNT { (a)<-[:Next]-() }
                 RETURN a.value
+                """),
+        RESET("MATCH (c:Counter {id: $a}) SET c.value = $b RETURN c.value"),
+        SEEK(
+                """
+                MATCH (c:Counter {value: $b})
+                WITH count(c) AS found CREATE (t:Total {id: $number, sum: found}) RETURN t.sum
+                """),
+        SEEK_RANGE(
+                """
+                MATCH (c:Counter) WHERE c.value >= $by
+                WITH count(c) AS found CREATE (t:Total {id: $number, sum: found}) RETURN t.sum
                 """);
 
         private final String text;
