@@ -188,6 +188,8 @@ final class UpdateTest {
                     UNWIND [7, 8, 7, 8] AS i MERGE (p:Person {id: i}) SET p.age = coalesce(p.age, 0) + 1; MATCH (p:Person) WHERE p.id > 6 RETURN p.id, p.age ORDER BY p.id; [[7, 2], [8, 2]]
                     MATCH (a:Person {id: 1}), (c:Person {id: 3}) MERGE (a)-[:Knows]->(c) MERGE (a)-[:Knows]->(c); MATCH (:Person {id: 1})-[k:Knows]->() RETURN count(k); [[2]]
                     MATCH (a:Person {id: 1}) CREATE (a)-[:Called {minutes: 1}]->(a), (a)-[:Called {minutes: 2}]->(a); MATCH (a)-[c:Called]->(a) RETURN sum(c.minutes); [[3]]
+                    MATCH (a:Person {id: 2}), (b:Person {id: 3}) CREATE (a)-[:Knows]->(a), (b)-[:Knows]->(a), (a)-[:Called {minutes: 1}]->(b) SET a.age = 0 WITH a SET a.age = 100 * COUNT { (a)-[:Called]-() } + 10 * COUNT { (a)-[:Knows]-() } + COUNT { (a)<--() }; MATCH (p {id: 2}) RETURN p.age; [[143]]
+                    MATCH (a:Person {id: 1}) FOREACH (i IN range(1, 1500) | CREATE (a)-[:Called {minutes: i}]->(a)) WITH a MATCH (a)-[c]-() WITH a, sum(c.minutes) AS minutes SET a.score = minutes; MATCH (p {id: 1}) RETURN p.score; [[1125750.0]]
                     FOREACH (i IN range(10, 12) | CREATE (:Person {id: i})); MATCH (p:Person) RETURN count(p); [[6]]
                     UNWIND range(10, 20) AS i CALL (i) { CREATE (:Person {id: i}) } RETURN i LIMIT 2; MATCH (p:Person) RETURN count(p); [[14]]
                     CREATE (p:Person {id: 20}) WITH p DELETE p; MATCH (p:Person) RETURN count(p); [[3]]

@@ -125,6 +125,55 @@ public final class ChunkBuilder {
         }
     }
 
+    /**
+     * Continues with the rows of another version of the chunk, up to before a position.
+     *
+     * @param old null only if there are no such rows
+     */
+    public void copy(@Nullable Chunk old, int end) {
+        int from = rows;
+        if (old == null || end <= from) {
+            return;
+        }
+        switch (old) {
+            case IntChunk integers -> {
+                int[] values = integers.values();
+                for (int row = from; row < end; row++) {
+                    numbers[row] = values[row];
+                }
+            }
+            case LongChunk integers -> System.arraycopy(integers.values(), from, numbers, from, end - from);
+            case DoubleChunk floats -> System.arraycopy(floats.values(), from, reals, from, end - from);
+            case TextChunk texts when !coded -> copyTexts(texts, from, end);
+            default -> {
+                while (rows < end) {
+                    add(old.get(rows));
+                }
+            }
+        }
+        for (int row = from; old.hasNulls() && row < end; row++) {
+            if (old.isNull(row)) {
+                nulls[row >>> 6] |= 1L << row;
+                hasNulls = true;
+            }
+        }
+        rows = end;
+    }
+
+    private void copyTexts(TextChunk old, int from, int end) {
+        int[] oldEnds = old.ends();
+        int begin = from == 0 ? 0 : oldEnds[from - 1];
+        int length = oldEnds[end - 1] - begin;
+        int at = end();
+        if (at + length > utf8.length) {
+            utf8 = Arrays.copyOf(utf8, Math.max(old.utf8().length + Chunk.ROWS, 2 * at + length));
+        }
+        System.arraycopy(old.utf8(), begin, utf8, at, length);
+        for (int row = from; row < end; row++) {
+            ends[row] = oldEnds[row] - begin + at;
+        }
+    }
+
     private static long bytes(Object value) {
         return switch (value) {
             case String text -> 56 + text.length();

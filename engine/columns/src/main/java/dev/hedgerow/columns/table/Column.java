@@ -279,24 +279,11 @@ public final class Column {
         var builder = new ChunkBuilder(type.form(), dictionary, coded);
         int rows = old == null ? 0 : old.rows();
         for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
-            copy(old, change.getKey() & Chunk.MASK, builder);
+            builder.copy(old, change.getKey() & Chunk.MASK);
             builder.add(change.getValue());
         }
-        copy(old, rows, builder);
+        builder.copy(old, rows);
         return builder.build();
-    }
-
-    /** Adds the old values up to a position. */
-    private static void copy(@Nullable Chunk old, int end, ChunkBuilder builder) {
-        for (int place = builder.rows(); place < end; place++) {
-            if (old == null || old.isNull(place)) {
-                builder.addNull();
-            } else if (old instanceof IntChunk integers) {
-                builder.add(integers.number(place));
-            } else {
-                builder.add(old.get(place));
-            }
-        }
     }
 
     void measure(Footprint.Visitor visitor) {

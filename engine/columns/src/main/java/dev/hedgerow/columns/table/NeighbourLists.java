@@ -216,17 +216,27 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
     /** A numbered copy whose lists have other sizes. The end of a longer list is not set. */
     private NeighbourLists resized(int[] sizes) {
         int[] ends = sizes.clone();
-        Arrays.parallelPrefix(ends, Integer::sum);
+        for (int node = 1; node < ends.length; node++) { ends[node] += ends[node - 1]; }
         int all = ends.length == 0 ? 0 : ends[ends.length - 1];
         var copy =
                 new NeighbourLists(
                         ends.length, Arrays.copyOf(ends, ends.length + 2 * all), NUMBERED, dense);
         for (int node = 0; node < nodes; node++) {
-            int from = from(node);
-            int to = copy.from(node);
-            for (int i = 0; i < Math.min(size(node), sizes[node]); i++) {
-                copy.lists[ends.length + to + i] = lists[nodes + from + i];
-                copy.lists[ends.length + all + to + i] = number(from + i);
+            int begin = node;
+            // consecutive lists that keep their sizes are copied at once
+            while (node + 1 < nodes && size(node) == sizes[node]) {
+                node++;
+            }
+            int from = from(begin);
+            int count = from(node) - from + Math.min(size(node), sizes[node]);
+            int to = ends.length + copy.from(begin);
+            System.arraycopy(lists, nodes + from, copy.lists, to, count);
+            if (first == NUMBERED) {
+                System.arraycopy(lists, nodes + entries() + from, copy.lists, to + all, count);
+            } else {
+                for (int i = 0; i < count; i++) {
+                    copy.lists[to + all + i] = first + from + i;
+                }
             }
         }
         return copy;

@@ -45,9 +45,11 @@ public record NodeTable(
         if (ids != null) {
             return List.of(ids);
         }
-        return type.key().stream()
-                .map(each -> Objects.requireNonNull(column(each.name())))
-                .toList();
+        var key = new ArrayList<Column>(type.key().size());
+        for (Property each : type.key()) {
+            key.add(Objects.requireNonNull(column(each.name())));
+        }
+        return key;
     }
 
     /** The values of a node's key, as queries see them. */

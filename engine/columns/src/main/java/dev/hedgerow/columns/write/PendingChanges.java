@@ -37,7 +37,9 @@ final class PendingChanges {
     private final Map<Long, PendingEntity> relationships = new LinkedHashMap<>();
     private final Map<Long, long[]> ends = new HashMap<>();
     private final Map<EntityKey, Long> numbers = new HashMap<>();
-    private final Set<Long> connected = new HashSet<>();
+    private final Map<Long, List<Link>> outgoing = new HashMap<>();
+    private final Map<Long, List<Link>> incoming = new HashMap<>();
+    private final Set<Long> disconnected = new HashSet<>();
     private final List<ValueIndex> indexes = new ArrayList<>();
     private final int[] newNodes;
     private final int[] newRelationships;
@@ -57,7 +59,10 @@ final class PendingChanges {
         }
     }
 
-    PendingChanges(GraphTables tables) {
+    /** A new relationship of a node, with the node at its other end. */
+ record Link(long relationship, long neighbour) {}
+
+ PendingChanges(GraphTables tables) {
         this.tables = tables;
         this.newNodes = new int[tables.nodes().size()];
         this.newRelationships = new int[tables.edges().size()];
@@ -124,9 +129,14 @@ final class PendingChanges {
         return index;
     }
 
-    /** Whether relationships of a node were created or deleted. */
-    boolean isConnected(long node) {
-        return connected.contains(node);
+    /** Whether relationships of a node were deleted. */
+    boolean isDisconnected(long node) {
+        return disconnected.contains(node);
+    }
+
+    /** The new relationships of a node, of all types. Later ones are appended to the list. */
+    List<Link> links(long node, boolean isOutgoing) {
+        return (isOutgoing ? outgoing : incoming).getOrDefault(node, List.of());
     }
 
     long createNode(PendingEntity node) {
@@ -145,8 +155,8 @@ final class PendingChanges {
         relationships.put(number, relationship);
         numbers.put(relationship.key(), number);
         ends.put(number, new long[] {source, target});
-        connected.add(source);
-        connected.add(target);
+        outgoing.computeIfAbsent(source, _ -> new ArrayList<>()).add(new Link(number, target));
+        incoming.computeIfAbsent(target, _ -> new ArrayList<>()).add(new Link(number, source));
         return number;
     }
 
@@ -164,8 +174,8 @@ final class PendingChanges {
         relationships.put(number, relationship);
         if (relationship.isDeleted()) {
             numbers.put(relationship.key(), GraphData.NONE);
-            connected.add(source);
-            connected.add(target);
+            disconnected.add(source);
+ disconnected.add(target);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.hedgerow.columns.write;
 
+import java.util.stream.Stream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
@@ -65,11 +68,19 @@ final class WritableRelationships implements RelationshipSet {
         return new Neighbours(direction);
     }
 
-    /** Reads the newest tables whenever it is opened. */
+    /**
+     * Reads the newest tables whenever it is opened, and then the new relationships that they lack.
+     * Applying those would copy a block of adjacency lists for each row of a {@code MERGE}.
+     */
     private final class Neighbours implements NeighbourCursor {
         private final Direction direction;
         private TablesGraph data;
         private NeighbourCursor cursor;
+
+        /** The new relationships of the open node that were not returned yet. */
+        private final Deque<PendingChanges.Link> created = new ArrayDeque<>();
+
+        private boolean storedAreRead;
 
         Neighbours(Direction direction) {
             this.direction = direction;
@@ -79,7 +90,7 @@ final class WritableRelationships implements RelationshipSet {
 
         private void prepare(long node) {
             record(node);
-            TablesGraph newest = graph.pending().isConnected(node) ? graph.apply() : graph.data();
+            TablesGraph newest = graph.pending().isDisconnected(node) ? graph.apply() : graph.data();
             if (newest != data) {
                 data = newest;
                 cursor = data.relationships(types).neighbours(direction);
@@ -109,22 +120,52 @@ final class WritableRelationships implements RelationshipSet {
         public void open(long node) {
             prepare(node);
             cursor.open(node);
+            storedAreRead = false;
+            created.clear();
+            for (PendingChanges.Link link : links(node, true)) {
+                if (contains(link.relationship())) {
+                    created.add(link);
+                }
+            }
+            for (PendingChanges.Link link : links(node, false)) {
+                boolean seen = direction == Direction.BOTH && link.neighbour() == node;
+                if (!seen && contains(link.relationship())) {
+                    created.add(link);
+                }
+            }
+        }
+
+        private List<PendingChanges.Link> links(long node, boolean outgoing) {
+            return direction == (outgoing ? Direction.INCOMING : Direction.OUTGOING)
+                    ? List.of()
+                    : graph.pending().links(node, outgoing);
         }
 
         @Override
         public int next(long @Nullable [] relationships, long[] nodes, int from) {
-            return cursor.next(relationships, nodes, from);
+            int at = from + (storedAreRead ? 0 : cursor.next(relationships, nodes, from));
+            storedAreRead |= at < nodes.length;
+            for (; at < nodes.length && !created.isEmpty(); at++) {
+                PendingChanges.Link link = created.removeFirst();
+                nodes[at] = link.neighbour();
+                if (relationships != null) {
+                    relationships[at] = link.relationship();
+                }
+            }
+            return at - from;
         }
 
         @Override
         public long degree(long node) {
             prepare(node);
-            return cursor.degree(node);
+            return cursor.degree(node)
+                    + Stream.concat(links(node, true).stream(), links(node, false).stream())
+                            .filter(link -> contains(link.relationship()))
+                            .count();
         }
 
         @Override
-        public long estimatedDegree(long node) {
-            return cursor.degree(node);
+        public long estimatedDegree(long node) { return cursor.degree(node) + links(node, true).size() + links(node, false).size();
         }
     }
 }
