@@ -18,12 +18,14 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs Cypher on any branch, commit or time. Each query reads one snapshot, which includes every
@@ -117,6 +119,25 @@ public final class Queries {
      */
     public QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
         return executor.run(graph, at, request, access);
+    }
+
+    /**
+     * Commits other changes than those of a query, with the same retries and turns after conflicts.
+     *
+     * @param attempts computes the changes from the newest commit, once or more often
+     * @throws HedgerowException TRANSACTION_CONFLICT after the last attempt; OVERLOADED or
+     *     DEADLINE_EXCEEDED while it waits for a turn
+     */
+    public <T> T write(
+            Graph graph, String branch, Duration timeout, Supplier<WriteAttempt<T>> attempts) {
+        var limit = new WriteTurns.WaitLimit(clock.deadline(timeout), () -> false);
+        return executor.retries()
+                .run(new WriteTurns.Branch(graph.id(), branch), limit, attempts.get(), attempts);
+    }
+
+    /** The number of writes that have conflicted repeatedly, and have a turn or wait for one. */
+    public int queuedWrites() {
+        return executor.retries().queued();
     }
 
     /**

@@ -21,7 +21,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.query.UpdateRetries.Result;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Executes queries: waits for admission, resolves the snapshot, runs the plan, and commits the
@@ -46,7 +46,7 @@ final class QueryExecutor {
     private final Cypher cypher;
     private final PlanCache plans;
     private final WorkScheduler scheduler;
-    private final UpdateRetries retries;
+    private final WriteRetries retries;
     private final SlowQueryLog log;
     private final Environment environment;
     private final Clock clock;
@@ -65,7 +65,7 @@ final class QueryExecutor {
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
         this.scheduler = scheduler;
-        this.retries = new UpdateRetries(versions, environment);
+        this.retries = new WriteRetries(environment);
         this.log = log;
         this.environment = environment;
     }
@@ -119,14 +119,41 @@ final class QueryExecutor {
                         return author;
                     };
             Call call = call(graph, at, request, entry.cancellation(), measured);
-            var limit =
-                    new WriteTurns.WaitLimit(call.deadline(), entry.cancellation()::isRequested);
-            QueryAnswer answer =
-                    retries.run(
-                            graph, limit, () -> admitted(call, each -> execute(each, recorded)));
+            QueryAnswer answer = run(call, recorded);
             measured.ended(answer.rows().size());
             return answer;
         }
+    }
+
+    private QueryAnswer run(Call call, WriteAccess access) {
+        Supplier<Result> execution = () -> admitted(call, each -> execute(each, access));
+        return switch (execution.get()) {
+            case Result.Answer(QueryAnswer answer) -> answer;
+            case Result.Changes(Update first) ->
+                    retries.run(
+                            new WriteTurns.Branch(call.graph().id(), first.branch()),
+                            new WriteTurns.WaitLimit(
+                                    call.deadline(), call.cancellation()::isRequested),
+                            first.attempt(call.graph(), versions),
+                            () ->
+                                    switch (execution.get()) {
+                                        case Result.Answer(QueryAnswer replayed) ->
+                                                WriteAttempt.done(replayed);
+                                        case Result.Changes(Update next) ->
+                                                next.attempt(call.graph(), versions);
+                                    });
+        };
+    }
+
+    WriteRetries retries() {
+        return retries;
+    }
+
+    /** The result of one execution. */
+    private sealed interface Result {
+        record Answer(QueryAnswer answer) implements Result {}
+
+        record Changes(Update update) implements Result {}
     }
 
     private Result execute(Call call, WriteAccess access) {

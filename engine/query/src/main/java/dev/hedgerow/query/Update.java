@@ -8,7 +8,6 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,18 +29,13 @@ record Update(
         return request.cypher() + "\n" + new TreeMap<>(request.parameters());
     }
 
-    /** The names of the types that the query changes. */
-    Set<String> writtenTypes() {
-        return changes.rows().stream()
-                .map(change -> change.key().type())
-                .collect(Collectors.toSet());
-    }
-
-    /** The names of the types of which the query read or changes anything. */
-    Set<String> usedTypes() {
-        Set<String> types = new HashSet<>(changes.reads().touchedTypes());
-        types.addAll(writtenTypes());
-        return types;
+    WriteAttempt<QueryAnswer> attempt(Graph graph, GraphVersions versions) {
+        Set<String> written =
+                changes.rows().stream()
+                        .map(change -> change.key().type())
+                        .collect(Collectors.toSet());
+        return new WriteAttempt<>(
+                changes.reads()::touchedTypes, written, () -> commit(graph, versions));
     }
 
     /**
@@ -50,7 +44,7 @@ record Update(
      * @return empty when another commit changed what the query had read
      * @throws HedgerowException ROWS_INVALID with every violation of the schema
      */
-    Optional<QueryAnswer> commit(Graph graph, GraphVersions versions) {
+    private Optional<QueryAnswer> commit(Graph graph, GraphVersions versions) {
         var write =
                 new Statement.Write(
                         new Statement(

@@ -256,6 +256,17 @@ final class ConcurrentUpdatesTest {
     }
 
     @Test
+    void valueThatIsTooLongForAKeyCanBeSought() {
+        String text = "x".repeat(100_000);
+        assertThat(
+                        attempts(
+                                queries,
+                                "OPTIONAL MATCH (a:Member {mail: '%s'}), (b:Member {town: '%1$s'}) CREATE (:Log {id: 1})"
+                                        .formatted(text)))
+                .isEqualTo(1);
+    }
+
+    @Test
     void commitBetweenIsInTheNextVersion() {
         beforeTransaction.set(() -> attempts(otherNode, "CREATE (:Log {id: 1})"));
         assertThat(attempts(queries, "CREATE (:Log {id: 2})")).isEqualTo(1);

@@ -36,10 +36,18 @@ public sealed interface WriteOutcome {
      * A precondition does not hold, and nothing was written.
      *
      * @param keys the keys that have changed, as far as they are known; at most 100
+     * @param stale whether a {@link Statement} read what has changed since, so that it can run
+     *     again; otherwise the precondition is one of the caller
      */
-    record Conflict(CommitTimestamp head, List<String> keys) implements WriteOutcome {
+    record Conflict(CommitTimestamp head, List<String> keys, boolean stale)
+            implements WriteOutcome {
         public Conflict {
             keys = List.copyOf(keys);
+        }
+
+        /** A precondition of the caller does not hold. */
+        public Conflict(CommitTimestamp head, List<String> keys) {
+            this(head, keys, false);
         }
     }
 

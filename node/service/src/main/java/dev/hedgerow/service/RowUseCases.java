@@ -22,21 +22,24 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.query.WriteAttempt;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.MatchingRowSearch;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads and writes rows in the store. */
 public final class RowUseCases {
-    /** How often changes of matching rows search again after other commits. */
-    private static final int ATTEMPTS = 10;
+    /** How long a mutation waits for the turns of conflicting writes. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
@@ -105,33 +108,55 @@ public final class RowUseCases {
         Optional<IdempotencyKey> key = idempotency(principal, mutation.key());
         boolean searches =
                 mutation.changes().stream().anyMatch(RowChange.MatchingRows.class::isInstance);
-        if (!searches) {
+        Supplier<WriteAttempt<WriteOutcome>> attempts;
+        if (searches) {
+            String text = mutation.changes().toString();
+            Optional<WriteOutcome.Committed> earlier =
+                    key.flatMap(each -> graph.replay(each, mutation.branch(), text));
+            if (earlier.isPresent()) {
+                return earlier.get();
+            }
+            attempts =
+                    () -> {
+                        try (GraphView view = graph.view(new ViewAddress.Head(mutation.branch()))) {
+                            var found =
+                                    serviceDependencies.charged(
+                                            principal,
+                                            () -> MatchingRowSearch.find(view, mutation.changes()));
+                            return attempt(
+                                    graph,
+                                    request(principal, mutation, found.rows(), key)
+                                            .computedBy(new Statement(text, found.reads())));
+                        }
+                    };
+        } else {
             List<Row> rows =
                     mutation.changes().stream()
                             .map(change -> ((RowChange.OneRow) change).row())
                             .toList();
-            return graph.write(request(principal, mutation, rows, key));
+            attempts = () -> attempt(graph, request(principal, mutation, rows, key));
         }
-        String text = mutation.changes().toString();
-        Optional<WriteOutcome.Committed> earlier =
-                key.flatMap(each -> graph.replay(each, mutation.branch(), text));
-        WriteOutcome outcome = null;
-        for (int attempt = 0; earlier.isEmpty() && attempt < ATTEMPTS; attempt++) {
-            try (GraphView view = graph.view(new ViewAddress.Head(mutation.branch()))) {
-                var found =
-                        serviceDependencies.charged(
-                                principal, () -> MatchingRowSearch.find(view, mutation.changes()));
-                outcome =
-                        graph.write(
-                                request(principal, mutation, found.rows(), key)
-                                        .computedBy(new Statement(text, found.reads())));
-            }
-            // another commit changed rows of the type, or the condition of the caller does not hold
-            if (!(outcome instanceof WriteOutcome.Conflict) || mutation.ifHead().isPresent()) {
-                return outcome;
+        return serviceDependencies.queries().write(graph, mutation.branch(), WAIT_MAX, attempts);
+    }
+
+    private static WriteAttempt<WriteOutcome> attempt(Graph graph, WriteRequest request) {
+        Set<String> written = new HashSet<>();
+        for (Row row : request.rows()) {
+            switch (row) {
+                case Row.NodeRow node -> written.add(node.type());
+                case Row.EdgeRow edge -> written.add(edge.type());
+                case Row.BadRow _ -> {}
             }
         }
-        return earlier.isPresent() ? earlier.get() : Objects.requireNonNull(outcome);
+        return new WriteAttempt<>(
+                () -> request.statement().orElseThrow().reads().touchedTypes(),
+                written,
+                () -> {
+                    WriteOutcome outcome = graph.write(request);
+                    boolean stale =
+                            outcome instanceof WriteOutcome.Conflict conflict && conflict.stale();
+                    return stale ? Optional.empty() : Optional.of(outcome);
+                });
     }
 
     private static WriteRequest request(

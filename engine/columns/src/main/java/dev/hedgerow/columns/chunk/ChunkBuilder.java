@@ -142,8 +142,10 @@ public final class ChunkBuilder {
                     numbers[row] = values[row];
                 }
             }
-            case LongChunk integers -> System.arraycopy(integers.values(), from, numbers, from, end - from);
-            case DoubleChunk floats -> System.arraycopy(floats.values(), from, reals, from, end - from);
+            case LongChunk integers ->
+                    System.arraycopy(integers.values(), from, numbers, from, end - from);
+            case DoubleChunk floats ->
+                    System.arraycopy(floats.values(), from, reals, from, end - from);
             case TextChunk texts when !coded -> copyTexts(texts, from, end);
             default -> {
                 while (rows < end) {

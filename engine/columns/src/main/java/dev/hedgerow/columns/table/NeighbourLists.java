@@ -216,7 +216,9 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
     /** A numbered copy whose lists have other sizes. The end of a longer list is not set. */
     private NeighbourLists resized(int[] sizes) {
         int[] ends = sizes.clone();
-        for (int node = 1; node < ends.length; node++) { ends[node] += ends[node - 1]; }
+        for (int node = 1; node < ends.length; node++) {
+            ends[node] += ends[node - 1];
+        }
         int all = ends.length == 0 ? 0 : ends[ends.length - 1];
         var copy =
                 new NeighbourLists(

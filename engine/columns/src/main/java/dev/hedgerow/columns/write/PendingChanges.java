@@ -60,9 +60,9 @@ final class PendingChanges {
     }
 
     /** A new relationship of a node, with the node at its other end. */
- record Link(long relationship, long neighbour) {}
+    record Link(long relationship, long neighbour) {}
 
- PendingChanges(GraphTables tables) {
+    PendingChanges(GraphTables tables) {
         this.tables = tables;
         this.newNodes = new int[tables.nodes().size()];
         this.newRelationships = new int[tables.edges().size()];
@@ -175,7 +175,7 @@ final class PendingChanges {
         if (relationship.isDeleted()) {
             numbers.put(relationship.key(), GraphData.NONE);
             disconnected.add(source);
- disconnected.add(target);
+            disconnected.add(target);
         }
     }
 

@@ -4,7 +4,6 @@ import dev.hedgerow.columns.read.KeyValues;
 import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.Statement.ReadSet;
-import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
@@ -68,10 +67,6 @@ final class SoughtValues {
         }
         var typed = new ArrayList<Object>();
         for (Object point : points) {
-            if (point instanceof String text && text.length() > KeyCodec.BYTES_MAX) {
-                // too long for a key of the store
-                return Optional.empty();
-            }
             typed.addAll(
                     KeyValues.of(
                             List.of(property), Map.of(property.name(), ValueRange.point(point))));

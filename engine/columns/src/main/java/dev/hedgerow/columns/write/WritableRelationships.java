@@ -1,8 +1,5 @@
 package dev.hedgerow.columns.write;
 
-import java.util.stream.Stream;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
@@ -10,10 +7,13 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.ValueRange;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Relationships of a writable graph. */
@@ -90,7 +90,8 @@ final class WritableRelationships implements RelationshipSet {
 
         private void prepare(long node) {
             record(node);
-            TablesGraph newest = graph.pending().isDisconnected(node) ? graph.apply() : graph.data();
+            TablesGraph newest =
+                    graph.pending().isDisconnected(node) ? graph.apply() : graph.data();
             if (newest != data) {
                 data = newest;
                 cursor = data.relationships(types).neighbours(direction);
@@ -165,7 +166,8 @@ final class WritableRelationships implements RelationshipSet {
         }
 
         @Override
-        public long estimatedDegree(long node) { return cursor.degree(node) + links(node, true).size() + links(node, false).size();
+        public long estimatedDegree(long node) {
+            return cursor.degree(node) + links(node, true).size() + links(node, false).size();
         }
     }
 }

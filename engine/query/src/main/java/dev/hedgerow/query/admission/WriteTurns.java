@@ -92,7 +92,13 @@ public final class WriteTurns {
         var turn = new Turn(types);
         Line line = enqueue(branch, turn);
         try {
-            await(line, () -> turn.equals(line.turns.peekFirst()) && line.earlier == 0, limit);
+            if (!await(
+                    line, () -> turn.equals(line.turns.peekFirst()) && line.earlier == 0, limit)) {
+                throw HedgerowException.of(
+                        Failure.DEADLINE_EXCEEDED,
+                        "The write waited for conflicting ones until its deadline, and wrote nothing."
+                                + " Try again, or write on a branch of its own.");
+            }
             return work.get();
         } finally {
             dequeue(branch, line, turn);
@@ -135,10 +141,11 @@ public final class WriteTurns {
     }
 
     /**
-     * Commits a statement that has no turn.
+     * Commits a statement that has no turn. At its deadline it stops waiting and commits: it must
+     * not fail because another one is slow.
      *
      * @param types that it changes
-     * @throws HedgerowException DEADLINE_EXCEEDED; CANCELLED
+     * @throws HedgerowException CANCELLED
      */
     public <T> T betweenTurns(
             Branch branch, Set<String> types, WaitLimit limit, Supplier<T> commit) {
@@ -157,7 +164,7 @@ public final class WriteTurns {
         }
         try {
             if (blocked) {
-                await(line, () -> line.phase != phase, limit);
+                var _ = await(line, () -> line.phase != phase, limit);
             }
             return commit.get();
         } finally {
@@ -185,7 +192,8 @@ public final class WriteTurns {
         }
     }
 
-    private void await(Line line, BooleanSupplier condition, WaitLimit limit) {
+    /** Returns false at the deadline. */
+    private boolean await(Line line, BooleanSupplier condition, WaitLimit limit) {
         lock.lock();
         try {
             while (!condition.getAsBoolean()) {
@@ -193,14 +201,12 @@ public final class WriteTurns {
                     throw HedgerowException.of(Failure.CANCELLED, "The query was cancelled.");
                 }
                 if (limit.deadline().passed(clock)) {
-                    throw HedgerowException.of(
-                            Failure.DEADLINE_EXCEEDED,
-                            "The query waited for conflicting writes until its deadline, and wrote nothing."
-                                    + " Allow more time (timeoutMs, or --timeout), or write on a branch of its own.");
+                    return false;
                 }
                 Duration left = limit.deadline().left(clock);
                 var _ = clock.await(lock, line.changed, left.compareTo(POLL) < 0 ? left : POLL);
             }
+            return true;
         } finally {
             lock.unlock();
         }

@@ -96,7 +96,7 @@ public final class Loader {
             return write(input);
         } catch (Committer.SchemaChanged moved) {
             return new WriteOutcome.Conflict(
-                    new Writer(graphContext).head(write.branch()), List.of());
+                    new Writer(graphContext).head(write.branch()), List.of(), true);
         } catch (WriteRejected rejected) {
             return rejected.outcome();
         }

@@ -96,7 +96,8 @@ public final class ReadCheck {
                             return changed.isEmpty();
                         });
         if (!changed.isEmpty()) {
-            throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.copyOf(changed)));
+            throw new WriteRejected(
+                    new WriteOutcome.Conflict(now.head(), List.copyOf(changed), true));
         }
     }
 
@@ -151,10 +152,12 @@ public final class ReadCheck {
                     tx.addReadConflict(space.uniques(type, unique.number()));
                 }
                 for (Object value : search.values().orElse(List.of())) {
-                    Tuple entry =
-                            Tuple.of(unique.number())
-                                    .with(EntityKeyCodec.encode(property, List.of(value)));
-                    tx.addReadConflict(space.unique(type, entry));
+                    // no node can have a longer value, and it may be too long for a key
+                    if (!(value instanceof String text && text.length() > KeyCodec.BYTES_MAX)) {
+                        Tuple encoded = EntityKeyCodec.encode(property, List.of(value));
+                        tx.addReadConflict(
+                                space.unique(type, Tuple.of(unique.number()).with(encoded)));
+                    }
                 }
                 return;
             }

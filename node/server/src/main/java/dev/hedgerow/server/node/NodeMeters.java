@@ -99,7 +99,7 @@ final class NodeMeters implements AutoCloseable {
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
-        registerVersions(meters);
+        registerVersionsAndWrites(meters);
         Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
                 .description("Bytes that running queries and imports hold")
                 .baseUnit("bytes")
@@ -205,7 +205,12 @@ final class NodeMeters implements AutoCloseable {
         }
     }
 
-    private void registerVersions(MeterRegistry meters) {
+    private void registerVersionsAndWrites(MeterRegistry meters) {
+        Gauge.builder("hedgerow.writes.queued", queries::queuedWrites)
+                .description(
+                        "Writes that have conflicted repeatedly, and have a turn or wait for one")
+                .strongReference(true)
+                .register(meters);
         Gauge.builder("hedgerow.query.versions", () -> queries.versionStatistics().cached())
                 .description("Versions of graphs in memory: heads of branches and older commits")
                 .strongReference(true)

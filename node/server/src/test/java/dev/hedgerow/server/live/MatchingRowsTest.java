@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,29 @@ class MatchingRowsTest {
                 .isEqualTo("{\"inserted\":1,\"updated\":500,\"deleted\":500}");
         assertThat(written.json().get("counts").get("Road").get("deleted").asInt()).isEqualTo(500);
         assertThat(mutate(update).json().get("counts").size()).isZero();
+    }
+
+    @Test
+    void concurrentChangesOfTheSameMatchingRowsAllSucceed() throws Exception {
+        var tasks = new ArrayList<Callable<Integer>>();
+        for (int i = 0; i < 32; i++) {
+            var update =
+                    Map.of(
+                            "op",
+                            "update",
+                            "type",
+                            "Town",
+                            "where",
+                            Map.of("people", 4),
+                            "data",
+                            Map.of("name", "n" + i));
+            tasks.add(() -> mutate(update).status());
+        }
+        try (var threads = Executors.newFixedThreadPool(16)) {
+            for (var status : threads.invokeAll(tasks)) {
+                assertThat(status.get()).isEqualTo(200);
+            }
+        }
     }
 
     @Test

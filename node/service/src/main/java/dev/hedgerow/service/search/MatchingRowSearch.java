@@ -7,6 +7,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.service.RowChange;
@@ -27,15 +28,20 @@ import org.jspecify.annotations.Nullable;
 public final class MatchingRowSearch {
     private static final int PAGE = 1_000;
 
+    /** More searches and nodes than this count as a read of their whole type. */
+    private static final int NARROW_MAX = 1_000;
+
     private final GraphView view;
     private final List<Row> rows = new ArrayList<>();
     private final Set<String> types = new HashSet<>();
+    private final List<EntityKey> entities = new ArrayList<>();
+    private final List<ReadSet.Search> searches = new ArrayList<>();
 
     private MatchingRowSearch(GraphView view) {
         this.view = view;
     }
 
-    /** Rows, and the types that were searched for them. */
+    /** Rows, and what was searched for them. */
     public record Found(List<Row> rows, ReadSet reads) {}
 
     public static Found find(GraphView view, List<RowChange> changes) {
@@ -46,22 +52,54 @@ public final class MatchingRowSearch {
                 case MatchingRows matching -> search.add(matching);
             }
         }
-        var reads = new ReadSet(view.commit(), search.types, List.of(), List.of(), List.of());
+        var reads =
+                new ReadSet(
+                        view.commit(), search.types, search.entities, List.of(), search.searches);
         return new Found(search.rows, reads);
     }
 
     private void add(MatchingRows change) {
         Optional<EntityKey> after = Optional.empty();
+        var nodes = new ArrayList<EntityKey>();
         do {
             var request =
                     new RowSearch.FindRequest(
                             change.type(), change.where(), view.address(), after, PAGE);
             RowSearch.Found found = RowSearch.search(view, "", request);
             found.nodes().forEach(node -> rows.add(row(change, node)));
+            found.nodes().forEach(node -> nodes.add(node.entity()));
             found.edges().forEach(edge -> rows.add(row(change, edge)));
             after = found.next();
         } while (after.isPresent());
-        RowSearch.named(view.schema(), change.type()).forEach(type -> types.add(type.name()));
+        boolean few = entities.size() + searches.size() + nodes.size() < NARROW_MAX;
+        if (few) {
+            entities.addAll(nodes);
+        }
+        for (EntityType type : RowSearch.named(view.schema(), change.type())) {
+            Optional<ReadSet.Search> search = few ? search(type, change.where()) : Optional.empty();
+            search.ifPresentOrElse(searches::add, () -> types.add(type.name()));
+        }
+    }
+
+    /** Empty unless the condition is one value of one property of nodes. */
+    private static Optional<ReadSet.Search> search(
+            EntityType type, Map<String, @Nullable Object> where) {
+        if (where.size() != 1 || !(type instanceof NodeType nodes)) {
+            return Optional.empty();
+        }
+        var only = where.entrySet().iterator().next();
+        return type.property(only.getKey())
+                .flatMap(property ->
+                        Values.typed(property, only.getValue(), "")
+                                                instanceof Values.Typed(Object value)
+                                        && value != null
+                                ? Optional.of(
+                                        new ReadSet.Search(
+                                                nodes,
+                                                property,
+                                                value::equals,
+                                                Optional.of(List.of(value))))
+                                : Optional.empty());
     }
 
     private static Row row(MatchingRows change, Node node) {

@@ -1,0 +1,100 @@
+package dev.hedgerow.query;
+
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.admission.WriteTurns;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Commits changes, and computes them again after a conflict: first optimistically, then in
+ * {@linkplain WriteTurns turns}.
+ */
+final class WriteRetries {
+    /** Attempts before a write takes a turn. */
+    private static final int OPTIMISTIC = 2;
+
+    /**
+     * Only writes that bypass the turns can use these up: loads, merges, and those of other nodes.
+     */
+    private static final int ATTEMPTS = 100;
+
+    /** The maximum wait between two attempts. */
+    private static final Duration BACKOFF_MAX = Duration.ofMillis(50);
+
+    private final WriteTurns turns;
+    private final Environment environment;
+
+    WriteRetries(Environment environment) {
+
+        this.turns = new WriteTurns(environment.clock());
+        this.environment = environment;
+    }
+
+    /**
+     * Commits the first attempt, or one of the next ones.
+     *
+     * @param next computes the changes from the newest commit
+     */
+    <T> T run(
+            WriteTurns.Branch branch,
+            WriteTurns.WaitLimit limit,
+            WriteAttempt<T> first,
+            Supplier<WriteAttempt<T>> next) {
+        Set<String> used = new HashSet<>();
+        Optional<T> result = optimistic(branch, limit, first, used);
+        for (int attempt = 1; result.isEmpty() && attempt < ATTEMPTS; attempt++) {
+            if (attempt != OPTIMISTIC) {
+                backOff(attempt, limit.deadline());
+            }
+            result =
+                    attempt < OPTIMISTIC
+                            ? optimistic(branch, limit, next.get(), used)
+                            : turns.inTurn(branch, used, limit, () -> commit(next.get(), used));
+        }
+        return result.orElseThrow(() ->
+                HedgerowException.of(
+                        Failure.TRANSACTION_CONFLICT,
+                        "Other commits changed what the request reads %d times. Try again."
+                                .formatted(ATTEMPTS)));
+    }
+
+    private <T> Optional<T> optimistic(
+            WriteTurns.Branch branch,
+            WriteTurns.WaitLimit limit,
+            WriteAttempt<T> attempt,
+            Set<String> used) {
+        return turns.betweenTurns(branch, attempt.written(), limit, () -> commit(attempt, used));
+    }
+
+    /**
+     * @param used receives the types of an attempt that conflicts
+     */
+    private static <T> Optional<T> commit(WriteAttempt<T> attempt, Set<String> used) {
+        Optional<T> result = attempt.commit().get();
+        if (result.isEmpty()) {
+            used.addAll(attempt.read().get());
+            used.addAll(attempt.written());
+        }
+        return result;
+    }
+
+    /** The writes that have a turn or wait for one. */
+    int queued() {
+        return turns.size();
+    }
+
+    /** Waits for a random time. Otherwise writers of the same row meet again and again. */
+    private void backOff(int attempt, Deadline deadline) {
+        long max = Math.min(BACKOFF_MAX.toNanos(), 1_000_000L << Math.min(attempt, 10));
+        long left = Math.max(0, deadline.left(environment.clock()).toNanos());
+        environment
+                .clock()
+                .sleep(Duration.ofNanos(Math.min(left, environment.random().nextLong(max + 1))));
+    }
+}
