@@ -21,6 +21,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries.WriteAttempt;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;

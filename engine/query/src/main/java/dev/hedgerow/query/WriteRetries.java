@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.query.admission.WriteTurns;
 import java.time.Duration;
 import java.util.HashSet;

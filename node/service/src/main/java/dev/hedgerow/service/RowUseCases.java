@@ -22,7 +22,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.query.WriteAttempt;
+import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.MatchingRowSearch;

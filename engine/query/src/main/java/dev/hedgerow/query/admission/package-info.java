@@ -1,4 +1,7 @@
-/** Shares CPU and memory between the queries and imports of all callers (decision 0050). */
+/**
+ * Shares CPU and memory between the queries and imports of all callers (decision 0050), and queues
+ * writes that keep conflicting (decision 0054).
+ */
 @NullMarked
 package dev.hedgerow.query.admission;
 

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Clients that change one graph with Cypher statements. */
 final class UpdateWorkload implements Workload {
@@ -34,8 +34,9 @@ final class UpdateWorkload implements Workload {
     static {
         FirstQueries.run(
                 Statement.SCHEMA,
-                Stream.of(Statement.Kind.values())
-                        .map(kind -> new Statement(kind, 0, 1, 2, 3).request())
+                IntStream.range(0, Statement.Kind.values().length)
+                        .mapToObj(i ->
+                                new Statement(Statement.Kind.values()[i], i, 1, 2, 3).request())
                         .toList());
     }
 
