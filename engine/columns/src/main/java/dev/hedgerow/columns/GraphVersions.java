@@ -28,7 +28,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the version of any view of a graph, within a memory budget.
@@ -132,9 +131,9 @@ public final class GraphVersions {
             var target = new Target(graph, view, asHead);
             Task task = target.task();
             while (true) {
-                GraphVersion cached = cached(target);
-                if (cached != null) {
-                    return cached;
+                Optional<GraphVersion> cached = cached(target);
+                if (cached.isPresent()) {
+                    return cached.get();
                 }
                 if (locked(() -> running.add(task))) {
                     return produce(target, task, deadline, account);
@@ -144,15 +143,16 @@ public final class GraphVersions {
         }
     }
 
-    private @Nullable GraphVersion cached(Target target) {
+    private Optional<GraphVersion> cached(Target target) {
         GraphId graph = target.graph().id();
+        Commit.Lineage lineage = target.view().lineage();
         return locked(() -> {
-            GraphVersion version = cache.find(graph, target.view().lineage(), target.asHead());
+            GraphVersion version = cache.find(graph, lineage, target.asHead());
             if (version != null && version.isDamaged()) {
                 cache.evict(graph, reader::dropIfDamaged);
-                return null;
+                return Optional.empty();
             }
-            return version;
+            return Optional.ofNullable(version);
         });
     }
 
@@ -161,9 +161,7 @@ public final class GraphVersions {
             Target target, Task task, Deadline deadline, ResourceAccount account) {
         Optional<GraphVersion> quick;
         try {
-            quick =
-                    Optional.ofNullable(cached(target))
-                            .or(() -> derived(target, VersionCache.CHEAP));
+            quick = cached(target).or(() -> derived(target, VersionCache.CHEAP));
         } catch (RuntimeException | Error e) {
             end(task);
             throw e;
@@ -185,8 +183,10 @@ public final class GraphVersions {
         var task = new Task.Slow(target.graph().id());
         var _ = await(() -> running.add(task), deadline);
         try {
+            // a damaged file must not be found again
+            underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
             long max = VersionReader.costMax(target.view());
-            return Optional.ofNullable(cached(target))
+            return cached(target)
                     .or(() -> derived(target, max))
                     .or(() -> fromFile(target, max))
                     .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
@@ -237,7 +237,7 @@ public final class GraphVersions {
         }
         try (GraphView fork = target.view().forkPoint()) {
             var step = new Target(target.graph(), fork, false);
-            return Optional.ofNullable(cached(step))
+            return cached(step)
                     .or(() -> derive(step, base))
                     .flatMap(version ->
                             target.view()
@@ -373,7 +373,7 @@ public final class GraphVersions {
         }
     }
 
-    private <T extends @Nullable Object> T locked(Supplier<T> work) {
+    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
             return work.get();

@@ -5,15 +5,14 @@ import dev.hedgerow.graph.Commit.Lineage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +49,7 @@ final class VersionCache {
     private final Map<GraphId, Family> families = new HashMap<>();
 
     /** The versions that count: cached or held. */
-    private final Map<GraphVersion, Entry> charged = new IdentityHashMap<>();
+    private final Map<GraphVersion, Entry> charged = new HashMap<>();
 
     /** The cached versions of all graphs, the least recently used first. */
     private final LinkedHashSet<Entry> order = new LinkedHashSet<>();
@@ -141,20 +140,32 @@ final class VersionCache {
         if (family == null) {
             return List.of();
         }
-        var nearest = new @Nullable GraphVersion[3];
-        var times = new long[nearest.length];
+        Map<Relation, Neighbour> nearest = new EnumMap<>(Relation.class);
         for (Entry entry : family.cached.values()) {
             long commit = entry.version.commit().value();
             long common = entry.version.lineage().commonUntil(target).value();
-            int kind = commit == common ? 0 : target.follows(entry.branch()) ? 1 : 2;
+            Relation relation =
+                    commit == common
+                            ? Relation.ANCESTOR
+                            : target.follows(entry.branch())
+                                    ? Relation.LATER
+                                    : Relation.OTHER_BRANCH;
             long time = (commit - common) + (target.commit().value() - common);
-            if (nearest[kind] == null || time < times[kind]) {
-                nearest[kind] = entry.version;
-                times[kind] = time;
-            }
+            nearest.merge(
+                    relation,
+                    new Neighbour(entry.version, time),
+                    (known, other) -> other.time() < known.time() ? other : known);
         }
-        return Stream.of(nearest).filter(Objects::nonNull).toList();
+        return nearest.values().stream().map(Neighbour::version).toList();
     }
+
+    private enum Relation {
+        ANCESTOR,
+        LATER,
+        OTHER_BRANCH
+    }
+
+    private record Neighbour(GraphVersion version, long time) {}
 
     /**
      * Caches a version, unless its commit has one.
@@ -294,7 +305,8 @@ final class VersionCache {
     }
 
     boolean contains(GraphVersion version) {
-        return order.contains(charged.get(version));
+        Entry entry = charged.get(version);
+        return entry != null && order.contains(entry);
     }
 
     /** The number of cached versions. */

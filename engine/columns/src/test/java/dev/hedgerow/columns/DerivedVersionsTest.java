@@ -242,7 +242,7 @@ class DerivedVersionsTest {
             }
         }
 
-        /** Adds, drops and widens types and properties. */
+        /** Adds and widens types and properties. Drops are refused, on which derivation relies. */
         private String schema(Schema now) {
             NodeType item = now.node("Item").orElseThrow();
             var properties = new ArrayList<String>();
@@ -250,14 +250,17 @@ class DerivedVersionsTest {
             for (String declaration : PROPERTIES) {
                 Optional<Property> present =
                         item.property(declaration.substring(0, declaration.indexOf(':')));
-                if (present.isPresent() != (random.nextInt(4) == 0)) {
+                if (present.isPresent() ? random.nextInt(40) > 0 : random.nextInt(4) == 0) {
                     properties.add(
                             present.filter(Property::nullable)
                                     .map(each -> widened(each.toString()))
-                                    .orElse(declaration));
+                                    .orElse(
+                                            declaration.replace(
+                                                    "7", Integer.toString(random.nextInt(7, 9)))));
                 }
             }
-            boolean tags = now.node("Tag").isPresent() != (random.nextInt(3) == 0);
+            boolean tags =
+                    now.node("Tag").isPresent() ? random.nextInt(40) > 0 : random.nextInt(3) == 0;
             return "node Item { %s }%nedge Link: Item -> Item%n%s"
                     .formatted(
                             String.join("  ", properties),

@@ -92,7 +92,7 @@ public final class GraphView implements AutoCloseable {
      * @return empty if the cost is above {@code max}, or if the branch of the commit was deleted
      */
     public Optional<Commit.Distance> distanceFrom(Commit.Lineage other, long max) {
-        return new CommitPath(context, other, open, lineage()).distance(max, this::count);
+        return new CommitPath(context, other, open, lineage()).distance(max);
     }
 
     /**

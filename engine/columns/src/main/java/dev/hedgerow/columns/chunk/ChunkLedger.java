@@ -3,7 +3,6 @@ package dev.hedgerow.columns.chunk;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -17,7 +16,7 @@ public final class ChunkLedger {
     /** The ledger's own memory for each part. */
     private static final int ENTRY_BYTES = 48;
 
-    private final Map<Object, Entry<?>> entries = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Entry<?>> entries = new IdentityHashMap<>();
     private long bytes;
 
     private static final class Entry<T> {

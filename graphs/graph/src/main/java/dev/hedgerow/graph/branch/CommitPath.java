@@ -8,39 +8,28 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.ToLongFunction;
 
 /**
  * The path from any commit of a graph to a view: back to their common ancestor, then forwards. Only
  * rows that the log entries on this path list can differ. Their values are read from the view, so
  * the other commit can be older than the retention.
  *
- * <p>A schema change rewrites no rows. A type or property that only the view has is therefore
- * empty, or has its filler, in all rows that the path does not list. The exception is one that some
- * version of the schema has dropped: its stored values are only hidden, so the whole type is read.
+ * <p>A schema change rewrites no rows, and never drops a type or property. One that only the view
+ * has is therefore empty, or has its filler, in all rows that the path does not list.
  */
 public final class CommitPath {
-    /** The number of a property that stands for the type itself. */
-    private static final int TYPE = 0;
 
     private final GraphContext context;
     private final BranchSnapshot view;
@@ -127,20 +116,15 @@ public final class CommitPath {
         return true;
     }
 
-    /**
-     * See {@code GraphView.distanceFrom}.
-     *
-     * @param count the number of rows of a type in the view
-     */
-    public Optional<Commit.Distance> distance(long max, ToLongFunction<EntityType> count) {
+    /** See {@code GraphView.distanceFrom}. */
+    public Optional<Commit.Distance> distance(long max) {
         long[] commits = {0};
-        long[] rows = {uncertainTypes().stream().mapToLong(count).sum()};
+        long[] rows = {0};
         boolean complete =
-                rows[0] <= max
-                        && walk((_, _, entry) -> {
-                            rows[0] += CommitCodec.decode("", entry).counts().total();
-                            return ++commits[0] + rows[0] <= max;
-                        });
+                walk((_, _, entry) -> {
+                    rows[0] += CommitCodec.decode("", entry).counts().total();
+                    return ++commits[0] + rows[0] <= max;
+                });
         return complete ? Optional.of(new Commit.Distance(commits[0], rows[0])) : Optional.empty();
     }
 
@@ -148,12 +132,6 @@ public final class CommitPath {
     public Optional<List<Change>> changes() {
         RowMapper mapper = context.rows(to.schemaVersion());
         Map<Ref, Change> changes = new LinkedHashMap<>();
-        for (EntityType type : uncertainTypes()) {
-            for (Entry entry : view.layers().scan(space -> space.rows(type))) {
-                Ref ref = GraphKeys.ref(type, entry.key());
-                changes.put(ref, change(mapper, ref, Optional.of(entry)));
-            }
-        }
         boolean complete =
                 walk((reader, space, entry) ->
                         CommitCodec.changed(
@@ -182,70 +160,5 @@ public final class CommitPath {
                 ? mapper.change(Change.Kind.DELETED, ref, null, null)
                 : mapper.change(
                         Change.Kind.UPDATED, ref, null, mapper.values(ref, row.get().value()));
-    }
-
-    /** A type, or one of its properties. */
-    private record Part(int type, int property) {}
-
-    /** The types in which rows that the path does not list can differ too. */
-    private List<EntityType> uncertainTypes() {
-        if (from.schemaVersion() == to.schemaVersion()) {
-            return List.of();
-        }
-        Schema before = context.rows(from.schemaVersion()).schema();
-        Set<Part> reappearing = parts(to.schemaVersion());
-        reappearing.removeAll(parts(from.schemaVersion()));
-        if (!reappearing.isEmpty()) {
-            reappearing.retainAll(droppedParts());
-        }
-        return types(to.schemaVersion()).stream()
-                .filter(type ->
-                        reappearing.stream().anyMatch(part -> part.type() == type.number())
-                                || before.find(type.number())
-                                        .filter(old -> !hasSameFillers(old, type))
-                                        .isPresent())
-                .toList();
-    }
-
-    private static boolean hasSameFillers(EntityType one, EntityType other) {
-        for (Property property : one.properties()) {
-            Optional<Property> twin = other.shape().find(property.number());
-            if (twin.isPresent() && !twin.get().filler().equals(property.filler())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** What any version of the schema lacks, although a version that it was made from has it. */
-    private Set<Part> droppedParts() {
-        var dropped = new HashSet<Part>();
-        try (var now = context.store().snapshot()) {
-            for (int version = SchemaVersions.newest(now, context.id()); version > 1; version--) {
-                Set<Part> kept = parts(version);
-                for (int parent : SchemaVersions.parents(now, context.id(), version)) {
-                    parts(parent).stream()
-                            .filter(part -> !kept.contains(part))
-                            .forEach(dropped::add);
-                }
-            }
-        }
-        return dropped;
-    }
-
-    private Set<Part> parts(int version) {
-        var parts = new HashSet<Part>();
-        for (EntityType type : types(version)) {
-            parts.add(new Part(type.number(), TYPE));
-            type.properties().forEach(each -> parts.add(new Part(type.number(), each.number())));
-        }
-        return parts;
-    }
-
-    private List<EntityType> types(int version) {
-        Schema schema = context.rows(version).schema();
-        var types = new ArrayList<EntityType>(schema.nodes());
-        types.addAll(schema.edges());
-        return types;
     }
 }

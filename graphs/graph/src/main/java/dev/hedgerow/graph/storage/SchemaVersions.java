@@ -17,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * The schema versions of graphs. They are counted for each graph over all branches, and each
@@ -97,21 +96,16 @@ public final class SchemaVersions {
         while (!open.isEmpty()) {
             int next = open.pop();
             if (ancestors.add(next)) {
-                parents(reader, graph, next).forEach(open::push);
+                reader.get(GraphKeys.schemaParent(graph, next))
+                        .map(Entry::tuple)
+                        .ifPresent(parents -> {
+                            for (int i = 0; i < parents.size(); i++) {
+                                open.push(Math.toIntExact(parents.number(i)));
+                            }
+                        });
             }
         }
         return ancestors;
-    }
-
-    /** The versions from which one was made: one, two that were merged, or none for the first. */
-    public static List<Integer> parents(Reader reader, GraphId graph, int version) {
-        Tuple parents =
-                reader.get(GraphKeys.schemaParent(graph, version))
-                        .map(Entry::tuple)
-                        .orElse(Tuple.of());
-        return IntStream.range(0, parents.size())
-                .mapToObj(i -> Math.toIntExact(parents.number(i)))
-                .toList();
     }
 
     /** Writes the first version of a graph. */
