@@ -158,6 +158,10 @@ final class ConcurrentUpdatesTest {
             {joined: 5.5}; CREATE (:Member {id: 200, joined: 5}); false
             {age: 200}; CREATE (:Member {id: 200, age: 200}); true
             WHERE m.joined > 2000; MATCH (m:Member {id: 2}) SET m.joined = 2001; true
+            WHERE m.joined > 980; MATCH (m:Member {id: 2}) SET m.joined = 21; false
+            WHERE m.mail IN ['m1', 'new']; MATCH (m:Member {id: 2}) SET m.mail = 'other'; false
+            WHERE m.mail IN ['m1', 'new']; MATCH (m:Member {id: 2}) SET m.mail = 'new'; true
+            WHERE m.mail STARTS WITH 'x'; MATCH (m:Member {id: 2}) SET m.mail = 'y'; false
             WHERE m.mail STARTS WITH 'x'; MATCH (m:Member {id: 2}) SET m.mail = 'xy'; true
             """;
 

@@ -79,9 +79,9 @@ class MatchingRowsTest {
                             "type",
                             "Town",
                             "where",
-                            Map.of("people", 4),
+                            Map.of("code", "T4"),
                             "data",
-                            Map.of("name", "n" + i));
+                            Map.of("people", 100 + i));
             tasks.add(() -> mutate(update).status());
         }
         try (var threads = Executors.newFixedThreadPool(16)) {
