@@ -18,12 +18,15 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs Cypher on any branch, commit or time. Each query reads one snapshot, which includes every
@@ -119,6 +122,44 @@ public final class Queries {
      */
     public QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
         return executor.run(graph, at, request, access);
+    }
+
+    /**
+     * Changes that were computed optimistically, and are not committed yet.
+     *
+     * @param read the names of the types of which anything was read; called only after a conflict
+     * @param written the names of the types that change
+     * @param commit returns empty after a conflict, so that the changes are to be computed again
+     */
+    public record WriteAttempt<T>(
+            Supplier<Set<String>> read, Set<String> written, Supplier<Optional<T>> commit) {
+        public WriteAttempt {
+            written = Set.copyOf(written);
+        }
+
+        /** An attempt with nothing to commit. */
+        static <T> WriteAttempt<T> done(T result) {
+            return new WriteAttempt<>(Set::of, Set.of(), () -> Optional.of(result));
+        }
+    }
+
+    /**
+     * Commits other changes than those of a query, with the same retries and turns after conflicts.
+     *
+     * @param attempts computes the changes from the newest commit, once or more often
+     * @throws HedgerowException TRANSACTION_CONFLICT after the last attempt; OVERLOADED or
+     *     DEADLINE_EXCEEDED while it waits for a turn
+     */
+    public <T> T write(
+            Graph graph, String branch, Duration timeout, Supplier<WriteAttempt<T>> attempts) {
+        var limit = new WriteTurns.WaitLimit(clock.deadline(timeout), () -> false);
+        return executor.retries()
+                .run(new WriteTurns.Branch(graph.id(), branch), limit, attempts.get(), attempts);
+    }
+
+    /** The number of writes that have conflicted repeatedly, and have a turn or wait for one. */
+    public int queuedWrites() {
+        return executor.retries().queued();
     }
 
     /**
@@ -261,9 +302,15 @@ public final class Queries {
         return versions.bytes();
     }
 
+    /** How many versions are cached, and how they came about. */
+    public GraphVersions.Statistics versionStatistics() {
+        return versions.statistics();
+    }
+
     /** Forgets a deleted branch. */
     public void drop(GraphId graph, String branch) {
         releases.drop(graph, branch);
+        versions.drop(graph, branch);
     }
 
     /** Forgets a deleted graph. */

@@ -67,12 +67,12 @@ final class UpdateTest {
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private Queries queries;
     private Graph graph;
+    private Graphs graphs;
 
     @BeforeEach
     void open(@TempDir Path folder) {
         // more than 20,000 bytes of rows do not fit into one transaction
-        var graphs =
-                new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
+        graphs = new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
         var operations = new Operations(store, environment);
         queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
         graph = graphs.create(new CreateGraph("default", "people", SCHEMA, "people.pg", "ann"));
@@ -188,6 +188,8 @@ final class UpdateTest {
                     UNWIND [7, 8, 7, 8] AS i MERGE (p:Person {id: i}) SET p.age = coalesce(p.age, 0) + 1; MATCH (p:Person) WHERE p.id > 6 RETURN p.id, p.age ORDER BY p.id; [[7, 2], [8, 2]]
                     MATCH (a:Person {id: 1}), (c:Person {id: 3}) MERGE (a)-[:Knows]->(c) MERGE (a)-[:Knows]->(c); MATCH (:Person {id: 1})-[k:Knows]->() RETURN count(k); [[2]]
                     MATCH (a:Person {id: 1}) CREATE (a)-[:Called {minutes: 1}]->(a), (a)-[:Called {minutes: 2}]->(a); MATCH (a)-[c:Called]->(a) RETURN sum(c.minutes); [[3]]
+                    MATCH (a:Person {id: 2}), (b:Person {id: 3}) CREATE (a)-[:Knows]->(a), (b)-[:Knows]->(a), (a)-[:Called {minutes: 1}]->(b) SET a.age = 0 WITH a SET a.age = 100 * COUNT { (a)-[:Called]-() } + 10 * COUNT { (a)-[:Knows]-() } + COUNT { (a)<--() }; MATCH (p {id: 2}) RETURN p.age; [[143]]
+                    MATCH (a:Person {id: 1}) FOREACH (i IN range(1, 1500) | CREATE (a)-[:Called {minutes: i}]->(a)) WITH a MATCH (a)-[c]-() WITH a, sum(c.minutes) AS minutes SET a.score = minutes; MATCH (p {id: 1}) RETURN p.score; [[1125750.0]]
                     FOREACH (i IN range(10, 12) | CREATE (:Person {id: i})); MATCH (p:Person) RETURN count(p); [[6]]
                     UNWIND range(10, 20) AS i CALL (i) { CREATE (:Person {id: i}) } RETURN i LIMIT 2; MATCH (p:Person) RETURN count(p); [[14]]
                     CREATE (p:Person {id: 20}) WITH p DELETE p; MATCH (p:Person) RETURN count(p); [[3]]
@@ -201,6 +203,17 @@ final class UpdateTest {
                        (b)-[:Knows]->(:Person {id: 3})
                 """);
         assertThat(run(change).committed()).isPresent();
+        assertThat(rows(query)).isEqualTo(result);
+
+        // that was the private version of the change; another node reads the store
+        assertThat(queries.versionStatistics().derived()).isZero();
+        queries =
+                new Queries(
+                        store,
+                        graphs,
+                        new Operations(store, environment),
+                        QueryFixture.SETTINGS,
+                        environment);
         assertThat(rows(query)).isEqualTo(result);
     }
 

@@ -1,8 +1,14 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Cypher statement that computed the rows of a write, with its read set. The write is refused
@@ -14,6 +20,27 @@ import java.util.Set;
 public record Statement(String text, ReadSet reads) {
 
     /**
+     * The typed changes that a statement computed, for one commit.
+     *
+     * @param schemaVersion that the statement read, and that the changes follow
+     * @param changes at most one for each entity. An update has the entity before and after it, and
+     *     writes the properties that differ.
+     * @param message at most 4,096 characters, may be empty
+     */
+    public record Write(
+            Statement statement,
+            String branch,
+            int schemaVersion,
+            List<Change> changes,
+            String message,
+            String actor,
+            Optional<IdempotencyKey> idempotencyKey) {
+        public Write {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    /**
      * What a statement read to compute the rows of a write. The write is refused with a conflict if
      * a later commit changed any of it.
      *
@@ -21,17 +48,42 @@ public record Statement(String text, ReadSet reads) {
      * @param types node and edge types whose rows were all read
      * @param entities single nodes and edges, whether they existed or not
      * @param adjacencies edges of single nodes
+     * @param searches by the values of a property
      */
     public record ReadSet(
             CommitTimestamp at,
             Set<String> types,
             List<EntityKey> entities,
-            List<Adjacency> adjacencies) {
+            List<Adjacency> adjacencies,
+            List<Search> searches) {
         public ReadSet {
             types = Set.copyOf(types);
             entities = List.copyOf(entities);
             adjacencies = List.copyOf(adjacencies);
+            searches = List.copyOf(searches);
         }
+
+        /** The names of the types of which anything was read. */
+        public Set<String> touchedTypes() {
+            Set<String> touched = new HashSet<>(types);
+            entities.forEach(key -> touched.add(key.type()));
+            adjacencies.forEach(each -> touched.add(each.edgeType()));
+            searches.forEach(each -> touched.add(each.type().name()));
+            return touched;
+        }
+
+        /**
+         * All searches for nodes by one property: a predicate lock, which detects phantoms (Eswaran
+         * et al., CACM 1976). The nodes that were found are among the entities of the read set.
+         *
+         * @param matches whether a typed value, or null, was sought
+         * @param values the typed values, if only single values were sought
+         */
+        public record Search(
+                NodeType type,
+                Property property,
+                Predicate<@Nullable Object> matches,
+                Optional<List<Object>> values) {}
 
         /**
          * The edges of one type that leave or enter a node.

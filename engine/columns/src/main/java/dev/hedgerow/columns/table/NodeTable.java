@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.NodeType;
@@ -44,9 +45,11 @@ public record NodeTable(
         if (ids != null) {
             return List.of(ids);
         }
-        return type.key().stream()
-                .map(each -> Objects.requireNonNull(column(each.name())))
-                .toList();
+        var key = new ArrayList<Column>(type.key().size());
+        for (Property each : type.key()) {
+            key.add(Objects.requireNonNull(column(each.name())));
+        }
+        return key;
     }
 
     /** The values of a node's key, as queries see them. */
@@ -106,10 +109,12 @@ public record NodeTable(
                 index);
     }
 
-    /** Approximate bytes in memory. */
-    public long bytes() {
-        return index.bytes()
-                + (ids == null ? 0 : ids.bytes())
-                + columns.stream().mapToLong(Column::bytes).sum();
+    void measure(Footprint.Visitor visitor) {
+        rows.bits().measure(visitor, Footprint.LONGS);
+        index.measure(visitor);
+        columns.forEach(column -> column.measure(visitor));
+        if (ids != null) {
+            ids.measure(visitor);
+        }
     }
 }

@@ -1,0 +1,164 @@
+package dev.hedgerow.graph.branch;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.Lineage;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The path from any commit of a graph to a view: back to their common ancestor, then forwards. Only
+ * rows that the log entries on this path list can differ. Their values are read from the view, so
+ * the other commit can be older than the retention.
+ *
+ * <p>A schema change rewrites no rows, and never drops a type or property. One that only the view
+ * has is therefore empty, or has its filler, in all rows that the path does not list.
+ */
+public final class CommitPath {
+
+    private final GraphContext context;
+    private final BranchSnapshot view;
+    private final Lineage from;
+    private final Lineage to;
+
+    /**
+     * @param to the lineage of the view
+     */
+    public CommitPath(GraphContext context, Lineage from, BranchSnapshot view, Lineage to) {
+        this.context = context;
+        this.view = view;
+        this.from = from;
+        this.to = to;
+    }
+
+    /** The lineage of a commit that a branch contains. */
+    public static Lineage lineage(BranchRecord branch, CommitTimestamp commit, int schemaVersion) {
+        var segments = new ArrayList<Lineage.Segment>();
+        for (BranchRecord.Ancestor each : branch.lineage(commit)) {
+            if (each.upTo().equals(commit)) {
+                // the branches above only inherit the commit
+                segments.clear();
+            }
+            segments.add(new Lineage.Segment(each.branch(), each.name(), each.upTo()));
+        }
+        return new Lineage(schemaVersion, segments);
+    }
+
+    /** See {@code Graph.lineage}. */
+    public static Lineage lineage(GraphContext context, CommitTimestamp commit) {
+        try (var now = context.store().snapshot()) {
+            BranchRecord branch = ResolvedView.branchOf(now, context.id(), commit);
+            Entry entry =
+                    now.get(new BranchKeys(context.id(), branch.number()).commit(commit))
+                            .orElseThrow();
+            return lineage(
+                    branch, commit, CommitCodec.decode(branch.name(), entry).schemaVersion());
+        }
+    }
+
+    /** Receives log entries, and returns whether to continue. */
+    @FunctionalInterface
+    private interface Visitor {
+        boolean visit(Reader reader, BranchKeys space, Entry entry);
+    }
+
+    /** Returns false if the visitor stopped, or if the log of the first commit was deleted. */
+    private boolean walk(Visitor visitor) {
+        CommitTimestamp common = from.commonUntil(to);
+        if (from.commit().isAfter(common)) {
+            try (var now = context.store().snapshot()) {
+                boolean exists =
+                        BranchRecord.find(now, context.id(), from.tip().name())
+                                .filter(branch -> branch.number() == from.tip().branch())
+                                .isPresent();
+                if (!exists || !walk(now, from, common, visitor)) {
+                    return false;
+                }
+            }
+        }
+        return walk(reader(), to, common, visitor);
+    }
+
+    private Reader reader() {
+        return view.layers().layers().getFirst().reader();
+    }
+
+    private boolean walk(Reader reader, Lineage side, CommitTimestamp after, Visitor visitor) {
+        for (Lineage.Segment segment : side.segments().reversed()) {
+            if (segment.upTo().isAfter(after)) {
+                var space = new BranchKeys(context.id(), segment.branch());
+                KeyRange log =
+                        space.log()
+                                .after(space.commit(after))
+                                .before(space.commit(segment.upTo().next()));
+                for (Entry entry : reader.stream(log)) {
+                    if (!visitor.visit(reader, space, entry)) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return true;
+    }
+
+    /** See {@code GraphView.distanceFrom}. */
+    public Optional<Commit.Distance> distance(long max) {
+        long[] commits = {0};
+        long[] rows = {0};
+        boolean complete =
+                walk((_, _, entry) -> {
+                    rows[0] += CommitCodec.decode("", entry).counts().total();
+                    return ++commits[0] + rows[0] <= max;
+                });
+        return complete ? Optional.of(new Commit.Distance(commits[0], rows[0])) : Optional.empty();
+    }
+
+    /** See {@code GraphView.changesFrom}. */
+    public Optional<List<Change>> changes() {
+        RowMapper mapper = context.rows(to.schemaVersion());
+        Map<Ref, Change> changes = new LinkedHashMap<>();
+        boolean complete =
+                walk((reader, space, entry) ->
+                        CommitCodec.changed(
+                                reader,
+                                space,
+                                entry,
+                                key -> {
+                                    if (mapper.schema().find(key.ref().type()).isPresent()) {
+                                        changes.computeIfAbsent(
+                                                key.ref(),
+                                                ref ->
+                                                        change(
+                                                                mapper,
+                                                                ref,
+                                                                view.layers()
+                                                                        .get(each ->
+                                                                                each.row(ref))));
+                                    }
+                                    return true;
+                                }));
+        return complete ? Optional.of(List.copyOf(changes.values())) : Optional.empty();
+    }
+
+    private static Change change(RowMapper mapper, Ref ref, Optional<Entry> row) {
+        return row.isEmpty()
+                ? mapper.change(Change.Kind.DELETED, ref, null, null)
+                : mapper.change(
+                        Change.Kind.UPDATED, ref, null, mapper.values(ref, row.get().value()));
+    }
+}
