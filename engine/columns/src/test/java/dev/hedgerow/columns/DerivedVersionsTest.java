@@ -21,6 +21,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -440,7 +441,11 @@ class DerivedVersionsTest {
                         () ->
                                 version.data()
                                         .nodes(_ -> true)
-                                        .ordered("id", ValueRange.ALL, false, () -> {}));
+                                        .ordered(
+                                                "id",
+                                                ValueRange.ALL,
+                                                false,
+                                                ResourceAccount.UNLIMITED));
 
         assertThat(versions.bytes() - bytes).isBetween(8_000L, 10_000L);
     }

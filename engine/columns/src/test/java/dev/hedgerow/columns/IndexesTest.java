@@ -2,10 +2,13 @@ package dev.hedgerow.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
+import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -18,6 +21,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
@@ -73,6 +77,9 @@ class IndexesTest {
                                         ViewAddress.MAIN,
                                         environment.clock().deadline(Duration.ofMinutes(1)))
                                 .data());
+                if (commit == 0) {
+                    checkWithoutMemory(versions.getFirst());
+                }
                 // skipped versions are indexed later, from a newer one
                 check(
                         versions.get(random.nextBoolean() ? commit : random.nextInt(commit + 1)),
@@ -116,7 +123,13 @@ class IndexesTest {
             PropertyReader values = data.nodeProperty(property);
             var sorted = new ArrayList<>(all);
             sorted.sort((left, right) -> ValueRange.order(values.get(left), values.get(right)));
-            assertThat(read(nodes.ordered(property, ValueRange.ALL, false, () -> {})))
+            assertThat(
+                            read(
+                                    nodes.ordered(
+                                            property,
+                                            ValueRange.ALL,
+                                            false,
+                                            ResourceAccount.UNLIMITED)))
                     .as(property)
                     .isEqualTo(sorted);
             int first = random.nextInt(all.size() / 2);
@@ -126,18 +139,56 @@ class IndexesTest {
             var range = new ValueRange(lower, random.nextBoolean(), upper, random.nextBoolean());
             List<Long> within =
                     sorted.stream().filter(each -> range.contains(values.get(each))).toList();
-            assertThat(read(nodes.ordered(property, range, true, () -> {})))
+            assertThat(read(nodes.ordered(property, range, true, ResourceAccount.UNLIMITED)))
                     .as("%s in %s", property, range)
                     .isEqualTo(within.reversed());
             assertThat(
-                            Set.copyOf(read(nodes.seek(Map.of(property, range), () -> {})))
+                            Set.copyOf(
+                                            read(
+                                                    nodes.seek(
+                                                            Map.of(property, range),
+                                                            ResourceAccount.UNLIMITED)))
                                     .containsAll(within))
                     .as("seek of %s in %s", property, range)
                     .isTrue();
         }
     }
 
-    private static List<Long> read(Cursor cursor) {
+    /** A query that cannot afford to sort a column scans it. */
+    private static void checkWithoutMemory(GraphData data) {
+        NodeSet nodes = data.nodes(_ -> true);
+        ResourceAccount little = ResourceAccount.upTo(NODES);
+        assertThat(nodes.ordered("id", ValueRange.ALL, true, little)).isNull();
+        assertThat(read(nodes.seek(Map.of("i", ValueRange.point(0L)), little)))
+                .isEqualTo(read(nodes.scan()));
+        var ids =
+                read(nodes.scan()).stream()
+                        .map(each -> (Long) data.nodeProperty("id").get(each))
+                        .max(Long::compare);
+        var rows = new ArrayList<List<@Nullable Object>>();
+        // more than the query needs, and less than the sort
+        var limits =
+                new QueryLimits(
+                        Duration.ofMinutes(1),
+                        1 << 20,
+                        new Cancellation(),
+                        new ResourceAccount() {
+                            @Override
+                            public void reserve(long bytes) {
+                                ResourceAccount.upTo(16L * NODES).reserve(bytes);
+                            }
+
+                            @Override
+                            public void release(long bytes) {}
+                        });
+        new Cypher(Environment.system())
+                .prepare("MATCH (n:N) RETURN n.id ORDER BY n.id DESC LIMIT 1", data)
+                .run(data, Map.of(), limits, rows::add);
+        assertThat(rows).containsExactly(List.of(ids.orElseThrow()));
+    }
+
+    private static List<Long> read(@Nullable Cursor cursor) {
+        Objects.requireNonNull(cursor);
         var all = new ArrayList<Long>();
         var page = new long[100];
         for (int count = cursor.next(page); count > 0; count = cursor.next(page)) {

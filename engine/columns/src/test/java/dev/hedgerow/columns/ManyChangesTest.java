@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
 import java.lang.management.ManagementFactory;
@@ -89,7 +90,10 @@ class ManyChangesTest {
             for (int i = 0; i < 2_000; i++) {
                 String mail = "m" + i % 1_000;
                 int count =
-                        items.seek(Map.of("mail", ValueRange.point(mail)), () -> {}).next(found);
+                        items.seek(
+                                        Map.of("mail", ValueRange.point(mail)),
+                                        ResourceAccount.UNLIMITED)
+                                .next(found);
                 assertThat(count).isEqualTo(i / 1_000);
                 if (count == 0) {
                     var _ = writer.createNode(Set.of("Item"), Map.of("mail", mail));

@@ -1,7 +1,9 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.Arrays;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Some nodes, or some relationships, with their access paths. Thread-safe; the cursors are not. */
 public interface EntitySet {
@@ -16,9 +18,9 @@ public interface EntitySet {
      * Every entity whose properties are in the given ranges, once, and perhaps others: the caller
      * rechecks its predicate. Storage chooses between key, index and zone maps.
      *
-     * @param checkpoint is called during long work, such as building an index, and can cancel it
+     * @param account pays for long work, such as building an index, and can cancel it
      */
-    default Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+    default Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
         return scan();
     }
 
@@ -27,15 +29,19 @@ public interface EntitySet {
         return false;
     }
 
-    /** Whether {@link #ordered} is possible. It depends only on the schema. */
+    /** Whether an index can serve {@link #ordered}. */
     default boolean isOrdered(String property) {
         return false;
     }
 
-    /** The entities with a property in a range, in the {@link ValueRange#order} of its values. */
-    default Cursor ordered(
-            String property, ValueRange range, boolean descending, Runnable checkpoint) {
-        throw new IllegalStateException("No index orders '%s'".formatted(property));
+    /**
+     * The entities with a property in a range, in the {@link ValueRange#order} of its values.
+     *
+     * @return null if the index is not available now
+     */
+    default @Nullable Cursor ordered(
+            String property, ValueRange range, boolean descending, ResourceAccount account) {
+        return null;
     }
 
     /** Up to so many different entities for estimates; the same ones for the same version. */

@@ -262,6 +262,11 @@ public final class Queries {
                 scheduler.used(), scheduler.share(), scheduler.waiting(), scheduler.stalled());
     }
 
+    /** How many helpers long queries have started on idle CPUs. */
+    public long helpers() {
+        return scheduler.helpers();
+    }
+
     /** The queries that run now. */
     public RunningQueries running() {
         return running;

@@ -4,12 +4,14 @@ import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of some tables. */
 abstract sealed class SelectedEntities implements EntitySet
@@ -49,8 +51,8 @@ abstract sealed class SelectedEntities implements EntitySet
     }
 
     @Override
-    public final Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
-        return concatenated(member -> member.seek(ranges, checkpoint));
+    public final Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
+        return concatenated(member -> member.seek(ranges, account));
     }
 
     private Cursor concatenated(Function<TableAccess, Cursor> open) {
@@ -86,9 +88,9 @@ abstract sealed class SelectedEntities implements EntitySet
     }
 
     @Override
-    public final Cursor ordered(
-            String property, ValueRange range, boolean descending, Runnable checkpoint) {
-        return members.getFirst().ordered(property, range, descending, checkpoint);
+    public final @Nullable Cursor ordered(
+            String property, ValueRange range, boolean descending, ResourceAccount account) {
+        return members.getFirst().ordered(property, range, descending, account);
     }
 
     /** A stratified sample: one row from each of equally long runs, at an irregular offset. */

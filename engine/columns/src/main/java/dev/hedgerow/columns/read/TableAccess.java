@@ -8,6 +8,7 @@ import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.columns.table.SortedRows;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
@@ -40,11 +41,11 @@ record TableAccess(EntityTable table, long base) {
     }
 
     Cursor scan() {
-        return scan(List.of(), () -> {});
+        return scan(List.of(), ResourceAccount.UNLIMITED);
     }
 
     /** Chooses the narrowest index by the exact number of its entries in the range. */
-    Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+    Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
         if (table instanceof NodeTable nodes && KeyValues.isComplete(nodes.type().key(), ranges)) {
             List<Object> key = KeyValues.of(nodes.type().key(), ranges);
             int row = key.isEmpty() ? -1 : nodes.find(key);
@@ -59,9 +60,7 @@ record TableAccess(EntityTable table, long base) {
             }
             bounds.add(new Bound(column, each.getValue()));
             SortedRows index =
-                    isIndexed(each.getKey())
-                            ? column.index().rows(column, false, checkpoint)
-                            : null;
+                    isIndexed(each.getKey()) ? column.index().rows(column, account) : null;
             SortedRows.Span span = index == null ? null : index.span(each.getValue());
             best = span != null && (best == null || span.size() < best.size()) ? span : best;
         }
@@ -69,13 +68,13 @@ record TableAccess(EntityTable table, long base) {
                         && best.size()
                                 <= Math.max(Chunk.ROWS, table.rows().size() / SCANNED_PER_INDEXED)
                 ? read(best, false)
-                : scan(bounds, checkpoint);
+                : scan(bounds, account);
     }
 
-    Cursor ordered(String property, ValueRange range, boolean descending, Runnable checkpoint) {
+    Cursor ordered(String property, ValueRange range, boolean descending, ResourceAccount account) {
         Column column = Objects.requireNonNull(table.column(property));
-        SortedRows index = Objects.requireNonNull(column.index().rows(column, true, checkpoint));
-        return read(index.span(range), descending);
+        SortedRows index = column.index().rows(column, account);
+        return index == null ? null : read(index.span(range), descending);
     }
 
     private Cursor read(SortedRows.Span span, boolean descending) {
@@ -98,7 +97,7 @@ record TableAccess(EntityTable table, long base) {
         };
     }
 
-    private Cursor scan(List<Bound> bounds, Runnable checkpoint) {
+    private Cursor scan(List<Bound> bounds, ResourceAccount account) {
         return new Cursor() {
             private int row;
 
@@ -110,7 +109,7 @@ record TableAccess(EntityTable table, long base) {
                 while (row < size && count < entities.length) {
                     int end = Math.min(size, (row | Chunk.MASK) + 1);
                     if ((row & Chunk.MASK) == 0 && excludes(bounds, row)) {
-                        checkpoint.run();
+                        account.checkpoint();
                         row = end;
                     }
                     int first = row;

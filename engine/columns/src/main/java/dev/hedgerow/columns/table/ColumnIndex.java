@@ -1,5 +1,7 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -40,31 +42,42 @@ public final class ColumnIndex {
     /**
      * The sorted rows of the column that has this index.
      *
-     * @param required whether to sort although another thread is sorting a version of the column
-     * @return null if they are not required and another thread is sorting
+     * @return null if another thread is sorting a version of the column, or if the account lacks
+     *     the memory to sort it
      */
-    public @Nullable SortedRows rows(Column column, boolean required, Runnable checkpoint) {
+    public @Nullable SortedRows rows(Column column, ResourceAccount account) {
         SortedRows known = rows;
         if (known != null) {
             return known;
         }
         SortedRows last = lineage.last;
-        SortedRows found = last == null ? null : last.rebased(column, checkpoint);
+        SortedRows found = last == null ? null : last.rebased(column, account);
         if (found == null) {
-            boolean alone = lineage.busy.compareAndSet(false, true);
-            if (!alone && !required) {
-                return null;
-            }
-            try {
-                found = SortedRows.of(column, checkpoint);
-            } finally {
-                if (alone) {
-                    lineage.busy.set(false);
-                }
-            }
+            found = sorted(column, account);
+        }
+        if (found == null) {
+            return null;
         }
         rows = found;
         lineage.last = found;
         return found;
+    }
+
+    private @Nullable SortedRows sorted(Column column, ResourceAccount account) {
+        long bytes = RowSorter.bytes(column);
+        try {
+            account.reserve(bytes);
+        } catch (HedgerowException _) {
+            return null;
+        }
+        boolean alone = lineage.busy.compareAndSet(false, true);
+        try {
+            return alone ? SortedRows.of(column, account) : null;
+        } finally {
+            account.release(bytes);
+            if (alone) {
+                lineage.busy.set(false);
+            }
+        }
     }
 }

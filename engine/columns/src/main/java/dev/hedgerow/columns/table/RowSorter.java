@@ -6,6 +6,7 @@ import dev.hedgerow.columns.chunk.CodeChunk;
 import dev.hedgerow.columns.chunk.DoubleChunk;
 import dev.hedgerow.columns.chunk.TextChunk;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sorts the rows of a column for {@link SortedRows}, by radix sort on normalized keys of 8 bytes
  * (Graefe, "Implementing Sorting in Database Systems", 2006). Strings whose keys tie are sorted
- * again by their next bytes. It needs 24 bytes for a row while it runs.
+ * again by their next bytes.
  */
 final class RowSorter {
     private static final int INSERTION_MAX = 48;
@@ -23,7 +24,7 @@ final class RowSorter {
     private static final int PREFIX = 7;
 
     private final Column column;
-    private final Runnable checkpoint;
+    private final ResourceAccount account;
     private final int[] rows;
     private final long[] keys;
     private final int[] movedRows;
@@ -33,22 +34,32 @@ final class RowSorter {
     /** Positions whose strings are equal before an offset. */
     private record Run(int from, int to, int offset) {}
 
-    private RowSorter(Column column, Runnable checkpoint) {
+    private RowSorter(Column column, ResourceAccount account) {
         this.column = column;
-        this.checkpoint = checkpoint;
+        this.account = account;
         this.rows = new int[column.rows()];
         this.keys = new long[rows.length];
         this.movedRows = new int[rows.length];
         this.movedKeys = new long[rows.length];
     }
 
-    static int[] sorted(Column column, Runnable checkpoint) {
-        return new RowSorter(column, checkpoint).sort();
+    static int[] sorted(Column column, ResourceAccount account) {
+        return new RowSorter(column, account).sort();
+    }
+
+    /** About the memory that sorting needs while it runs. */
+    static long bytes(Column column) {
+        return (hasKeys(column) ? 24L : 128L) * column.rows();
+    }
+
+    private static boolean hasKeys(Column column) {
+        Form form = column.type().form();
+        return form == Form.NUMBER || form == Form.REAL || column.type().isText();
     }
 
     private void step() {
         if ((++steps & 0xFFF) == 0) {
-            checkpoint.run();
+            account.checkpoint();
         }
     }
 
@@ -64,8 +75,7 @@ final class RowSorter {
             }
         }
         System.arraycopy(movedRows, 0, rows, values, nulls);
-        Form form = column.type().form();
-        if (form == Form.NUMBER || form == Form.REAL || column.type().isText()) {
+        if (hasKeys(column)) {
             Deque<Run> runs = new ArrayDeque<>();
             runs.push(new Run(0, values, 0));
             while (!runs.isEmpty()) {

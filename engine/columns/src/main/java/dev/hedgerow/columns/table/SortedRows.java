@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,8 +54,8 @@ public final class SortedRows {
         }
     }
 
-    static SortedRows of(Column column, Runnable checkpoint) {
-        int[] rows = RowSorter.sorted(column, checkpoint);
+    static SortedRows of(Column column, ResourceAccount account) {
+        int[] rows = RowSorter.sorted(column, account);
         var leaves = new ArrayList<int[]>();
         for (int from = 0; from < rows.length; from += LEAF) {
             leaves.add(Arrays.copyOfRange(rows, from, Math.min(rows.length, from + LEAF)));
@@ -123,8 +124,8 @@ public final class SortedRows {
     }
 
     /** The index of another version of the column; null if sorting that one costs less. */
-    @Nullable SortedRows rebased(Column other, Runnable checkpoint) {
-        List<Integer> changed = changedRows(other, checkpoint);
+    @Nullable SortedRows rebased(Column other, ResourceAccount account) {
+        List<Integer> changed = changedRows(other, account);
         if (changed == null) {
             return null;
         }
@@ -132,14 +133,14 @@ public final class SortedRows {
         int before = column.rows();
         int after = other.rows();
         for (int row : changed) {
-            checkpoint.run();
+            account.checkpoint();
             if (row < before) {
                 remove(edited, isBefore(column, row));
             }
         }
         // the remaining rows have the same values in both versions
         for (int row : changed) {
-            checkpoint.run();
+            account.checkpoint();
             if (row < after) {
                 insert(edited, row, isBefore(other, row));
             }
@@ -148,7 +149,7 @@ public final class SortedRows {
     }
 
     /** Compares only the chunks that the versions do not share; null if too many rows differ. */
-    private @Nullable List<Integer> changedRows(Column other, Runnable checkpoint) {
+    private @Nullable List<Integer> changedRows(Column other, ResourceAccount account) {
         int common = Math.min(column.rows(), other.rows());
         int all = Math.max(column.rows(), other.rows());
         var changed = new ArrayList<Integer>();
@@ -156,7 +157,7 @@ public final class SortedRows {
             if (column.shares(other, first)) {
                 continue;
             }
-            checkpoint.run();
+            account.checkpoint();
             for (int row = first; row < Math.min(all, first + Chunk.ROWS); row++) {
                 if (row >= common || !Objects.equals(column.stored(row), other.stored(row))) {
                     changed.add(row);

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes of a writable graph. A seek combines the tables with the pending changes instead of
@@ -59,16 +61,15 @@ final class WritableNodes implements NodeSet {
     }
 
     @Override
-    public Cursor ordered(
-            String property, ValueRange range, boolean descending, Runnable checkpoint) {
+    public @Nullable Cursor ordered(
+            String property, ValueRange range, boolean descending, ResourceAccount account) {
         for (int i = 0; i < graph.tables().nodes().size(); i++) {
             if (isSelected(i)) {
                 graph.reads().addSearch(i, type(i).property(property).orElseThrow(), range);
             }
         }
-        return recorded(
-                graph.apply().nodes(labels).ordered(property, range, descending, checkpoint),
-                _ -> true);
+        Cursor ordered = graph.apply().nodes(labels).ordered(property, range, descending, account);
+        return ordered == null ? null : recorded(ordered, _ -> true);
     }
 
     private NodeType type(int place) {
@@ -76,7 +77,7 @@ final class WritableNodes implements NodeSet {
     }
 
     @Override
-    public Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+    public Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
         if (ranges.isEmpty() || ranges.containsValue(ValueRange.ALL)) {
             return scan();
         }
@@ -89,7 +90,7 @@ final class WritableNodes implements NodeSet {
             if (KeyValues.isComplete(type.key(), ranges)) {
                 cursors.add(byKey(type, KeyValues.of(type.key(), ranges)));
             } else if (ranges.keySet().stream().allMatch(name -> type.property(name).isPresent())) {
-                byValue(i, ranges, checkpoint, cursors);
+                byValue(i, ranges, account, cursors);
             }
         }
         return nodes -> {
@@ -122,7 +123,10 @@ final class WritableNodes implements NodeSet {
      * set, although a change of that property alone can make it match.
      */
     private void byValue(
-            int place, Map<String, ValueRange> ranges, Runnable checkpoint, Deque<Cursor> into) {
+            int place,
+            Map<String, ValueRange> ranges,
+            ResourceAccount account,
+            Deque<Cursor> into) {
         NodeType type = type(place);
         Set<String> own = graph.data().labels(TablesGraph.base(place));
         NodeSet stored = graph.data().nodes(own::equals);
@@ -140,7 +144,7 @@ final class WritableNodes implements NodeSet {
         Column column =
                 Objects.requireNonNull(graph.tables().nodes().get(place).column(property.name()));
         long[] changed = pending.find(place, property.name(), range);
-        Cursor unchanged = stored.seek(Map.of(property.name(), range), checkpoint);
+        Cursor unchanged = stored.seek(Map.of(property.name(), range), account);
         into.add(
                 recorded(
                         unchanged,

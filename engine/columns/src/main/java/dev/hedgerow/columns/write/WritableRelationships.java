@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -42,14 +43,14 @@ final class WritableRelationships implements RelationshipSet {
     }
 
     @Override
-    public Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
-        return readAll().seek(ranges, checkpoint);
+    public Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
+        return readAll().seek(ranges, account);
     }
 
     @Override
-    public Cursor ordered(
-            String property, ValueRange range, boolean descending, Runnable checkpoint) {
-        return readAll().ordered(property, range, descending, checkpoint);
+    public @Nullable Cursor ordered(
+            String property, ValueRange range, boolean descending, ResourceAccount account) {
+        return readAll().ordered(property, range, descending, account);
     }
 
     /** The relationships with all pending changes; their types join the read set. */

@@ -34,9 +34,10 @@ record FalseStatistics(EntitySet real, long seed) implements NodeSet, Relationsh
         return new SplittableRandom(seed + 31 * real.size() + 1_000_003 * question).nextDouble();
     }
 
+    /** Never too few, which would make Cartesian products of a large graph look cheap. */
     @Override
     public long size() {
-        return (long) Math.pow(10, random(0) * (real instanceof NodeSet ? 4 : 6));
+        return real.size() + (long) Math.pow(10, random(0) * (real instanceof NodeSet ? 4 : 6));
     }
 
     @Override

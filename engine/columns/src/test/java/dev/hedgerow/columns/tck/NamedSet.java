@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,10 +28,10 @@ record NamedSet(EntitySet stored, ScenarioSchema schema) implements NodeSet, Rel
     }
 
     @Override
-    public Cursor seek(Map<String, ValueRange> ranges, Runnable checkpoint) {
+    public Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
         var renamed = new HashMap<String, ValueRange>();
         ranges.forEach((name, range) -> renamed.put(schema.property(name), range));
-        return stored.seek(renamed, checkpoint);
+        return stored.seek(renamed, account);
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class Execution {
     private final @Nullable Object[] values;
     private final PlanLayout layout;
     private final List<Runnable> stops = new ArrayList<>();
+    private boolean hasIndexOrder = true;
     private @Nullable Batch constants;
     private @Nullable Profile profile;
     private @Nullable GraphWriter writer;
@@ -75,6 +76,15 @@ public final class Execution {
 
     public void end() {
         stops.forEach(Runnable::run);
+    }
+
+    /** Records that a scan could not use the index whose order a later sort expects. */
+    public void loseIndexOrder() {
+        hasIndexOrder = false;
+    }
+
+    public boolean hasIndexOrder() {
+        return hasIndexOrder;
     }
 
     public boolean isProfiled() {

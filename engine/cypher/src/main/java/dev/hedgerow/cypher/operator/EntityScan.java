@@ -15,6 +15,7 @@ import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
@@ -92,7 +93,7 @@ public record EntityScan(
     private final class Scan extends RowOperator {
         private final SlotSet carried;
         private final EntitySet entities;
-        private final Runnable checkpoint;
+        private final ResourceAccount account;
         private final Reservation memory;
         private Batch out;
         private long[] page = {};
@@ -108,7 +109,7 @@ public record EntityScan(
             super(input, execution);
             this.carried = carried;
             this.out = execution.batch();
-            this.checkpoint = execution.budget()::check;
+            this.account = execution.budget().forStorage();
             this.memory = new Reservation(execution.budget());
             this.entities =
                     entity.kind() == Slot.Kind.NODE
@@ -181,9 +182,14 @@ public record EntityScan(
         private Cursor seek(Map<String, ValueRange> ranges) {
             if (order != null) {
                 ValueRange range = ranges.getOrDefault(order.property(), ValueRange.ALL);
-                return entities.ordered(order.property(), range, order.descending(), checkpoint);
+                Cursor ordered =
+                        entities.ordered(order.property(), range, order.descending(), account);
+                if (ordered != null) {
+                    return ordered;
+                }
+                execution.loseIndexOrder();
             }
-            return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, checkpoint);
+            return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, account);
         }
 
         private void begin(Batch batch) {

@@ -127,7 +127,10 @@ public record Sort(
                 if (rows.size() > PRUNED_MIN && rows.size() / 2 > most) {
                     prune((int) most);
                 }
-                if (step.isPresorted() && rows.size() >= most && isBeyond(batch, (int) most)) {
+                if (step.isPresorted()
+                        && execution.hasIndexOrder()
+                        && rows.size() >= most
+                        && isBeyond(batch, (int) most)) {
                     break;
                 }
             }

@@ -145,30 +145,8 @@ final class ExpressionCompiler {
                 yield (x, batch, row) -> hasLabels(entity.value(x, batch, row), labels);
             }
             case CaseExpression cases -> cases(cases, scope, reads);
-            case ListComprehension(Variable variable, Expression list, var where, var result) -> {
-                Slot slot = context.slot(Slot.Kind.VALUE);
-                Scope inner = scope.with(variable.name(), slot);
-                var comprehension =
-                        new ListEvaluators.Comprehension(
-                                slot,
-                                compile(list, scope, reads),
-                                optional(where, inner, reads),
-                                optional(result, inner, reads));
-                reads.clear(slot.index());
-                yield comprehension;
-            }
-            case Quantifier(var kind, Variable variable, Expression list, Expression where) -> {
-                Slot slot = context.slot(Slot.Kind.VALUE);
-                Scope inner = scope.with(variable.name(), slot);
-                var quantified =
-                        new ListEvaluators.Quantified(
-                                kind,
-                                slot,
-                                compile(list, scope, reads),
-                                optional(where, inner, reads));
-                reads.clear(slot.index());
-                yield quantified;
-            }
+            case ListComprehension list -> comprehension(list, scope, reads);
+            case Quantifier quantifier -> quantifier(quantifier, scope, reads);
             case Reduce reduce -> reduce(reduce, scope, reads);
             case MapProjection projection -> projection(projection, scope, reads);
             case FunctionCall call -> call(call, scope, reads);
@@ -177,6 +155,32 @@ final class ExpressionCompiler {
             case CountAll _ ->
                     throw CypherError.INVALID_AGGREGATION.of("count(*) cannot be used here.");
         };
+    }
+
+    private Evaluator comprehension(ListComprehension list, Scope scope, BitSet reads) {
+        Slot slot = context.slot(Slot.Kind.VALUE);
+        Scope inner = scope.with(list.variable().name(), slot);
+        var comprehension =
+                new ListEvaluators.Comprehension(
+                        slot,
+                        compile(list.list(), scope, reads),
+                        optional(list.where(), inner, reads),
+                        optional(list.result(), inner, reads));
+        reads.clear(slot.index());
+        return comprehension;
+    }
+
+    private Evaluator quantifier(Quantifier quantifier, Scope scope, BitSet reads) {
+        Slot slot = context.slot(Slot.Kind.VALUE);
+        Scope inner = scope.with(quantifier.variable().name(), slot);
+        var quantified =
+                new ListEvaluators.Quantified(
+                        quantifier.kind(),
+                        slot,
+                        compile(quantifier.list(), scope, reads),
+                        optional(quantifier.where(), inner, reads));
+        reads.clear(slot.index());
+        return quantified;
     }
 
     private Evaluator call(FunctionCall call, Scope scope, BitSet reads) {

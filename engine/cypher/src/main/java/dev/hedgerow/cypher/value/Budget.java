@@ -66,6 +66,29 @@ public final class Budget {
         return new Budget(clock, deadline, bytesMax, stop, own);
     }
 
+    /**
+     * For work outside the operators. Its checkpoints watch the deadline too, and its memory counts
+     * against the token but not against the limit for rows.
+     */
+    public ResourceAccount forStorage() {
+        return new ResourceAccount() {
+            @Override
+            public void reserve(long more) {
+                account.reserve(more);
+            }
+
+            @Override
+            public void release(long less) {
+                account.release(less);
+            }
+
+            @Override
+            public void checkpoint() {
+                check();
+            }
+        };
+    }
+
     public ResourceAccount account() {
         return account;
     }

@@ -99,7 +99,7 @@ final class NodeMeters implements AutoCloseable {
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
-        registerVersionsAndWrites(meters);
+        registerQueryMeters(meters);
         Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
                 .description("Bytes that running queries and imports hold")
                 .baseUnit("bytes")
@@ -205,7 +205,10 @@ final class NodeMeters implements AutoCloseable {
         }
     }
 
-    private void registerVersionsAndWrites(MeterRegistry meters) {
+    private void registerQueryMeters(MeterRegistry meters) {
+        FunctionCounter.builder("hedgerow.query.helpers", queries, each -> (double) each.helpers())
+                .description("Threads that long queries have started on idle CPUs")
+                .register(meters);
         Gauge.builder("hedgerow.writes.queued", queries::queuedWrites)
                 .description(
                         "Writes that have conflicted repeatedly, and have a turn or wait for one")
