@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
@@ -219,7 +220,7 @@ final class ConcurrentUpdatesTest {
                         environment.clock().deadline(Duration.ofMinutes(1)));
         var writable = new WritableVersion(version, environment);
         var range = Map.of(property, new ValueRange(100L, true, 200L, false));
-        long found = writable.data().nodes(_ -> true).seek(range, () -> {}).next(new long[100]);
+        long found = writable.data().nodes(_ -> true).seek(range, ResourceAccount.UNLIMITED).next(new long[100]);
         var _ =
                 writable.data()
                         .writer()
