@@ -90,3 +90,18 @@ def test_invalid_rows_are_listed_and_nothing_is_written(shop: Graph) -> None:
 def test_data_that_is_no_rows(shop: Graph, nodes: Any, edges: Any, message: str) -> None:
     with pytest.raises(hedgerow.InvalidRequestError, match=message):
         shop.load(nodes, edges)
+
+
+def test_edges_with_several_ends_name_their_pair(db: hedgerow.Client) -> None:
+    graph = db.create_graph(
+        "several-ends",
+        "node A { id: I64 @key } node B { id: I64 @key } edge R: A -> A | B { from: I64? }",
+    )
+    edge = [{"from": 1, "to": 1, "`from`": 1990}]
+    graph.load({"A": [{"id": 1}], "B": [{"id": 1}]}, edges={"A:R:A": edge, "A:R:B": edge})
+
+    to_a, to_b = (row[0] for row in graph.query("MATCH ()-[r]->(n) RETURN r ORDER BY labels(n)"))
+
+    assert (to_b.type, to_b.edge, to_b["from"]) == ("R", "A:R:B", 1990)
+    assert to_a != to_b
+    assert {each.relationship_type for each in graph.schema().edges} == {"R"}

@@ -181,6 +181,8 @@ class Graph:
             nodes: The rows by node type: frames of pandas or Polars, or dictionaries. Each column
                 is a property.
             edges: The rows by edge type. ``from`` and ``to`` have the keys of the nodes.
+                A type with several ends is ``Source:TYPE:Target``. The columns of properties that
+                are called ``from`` or ``to`` have these names in backticks.
             at: The branch.
             mode: ``merge`` inserts and updates, and keeps properties without a column. ``replace``
                 writes whole rows. ``insert`` refuses rows that exist. ``sync`` merges, and deletes

@@ -338,14 +338,20 @@ class NodeType:
 
 @dataclass(frozen=True, slots=True)
 class EdgeType:
-    """An edge type between two node types."""
+    """The edges of one type between two node types.
+
+    Rows use ``name``, which is ``Source:TYPE:Target`` if the type has several ends. Cypher uses
+    ``relationship_type``.
+    """
 
     name: str
+    relationship_type: str
     source: str = field(metadata={"json": "from"})
     target: str = field(metadata={"json": "to"})
     properties: tuple[Property, ...] = ()
     key: tuple[str, ...] = ()
     description: str = ""
+    multi: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ import base64
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from typing import Any
@@ -61,12 +61,14 @@ class Edge(_Entity):
         source: The key of the node where it begins.
         target: The key of the node where it ends.
         properties: The properties that have a value.
+        edge: The type's name in rows, such as ``Person:LIKES:Post``, if it is not ``type``.
     """
 
     type: str
     source: Any
     target: Any
     properties: dict[str, Any]
+    edge: str | None = field(default=None, repr=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
@@ -195,7 +197,11 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "$float": lambda text: float(text.replace("Infinity", "inf")),
     "$node": lambda json: Node(json["type"], _key(json["key"]), _properties(json)),
     "$edge": lambda json: Edge(
-        json["type"], _key(json.get("from")), _key(json.get("to")), _properties(json)
+        json["type"],
+        _key(json.get("from")),
+        _key(json.get("to")),
+        _properties(json),
+        json.get("edge"),
     ),
     "$path": _path,
     "$map": lambda json: {name: decode(value) for name, value in json.items()},

@@ -30,6 +30,7 @@ import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";
 import { type FoundNode, findNodes } from "./query/find";
 import { signOut } from "./session";
+import { name } from "./query/names";
 
 const OPEN_FIND = "hedgerow:find";
 const TYPING_MS = 120;
@@ -127,7 +128,7 @@ function Find({ place, onClose, openKeys }: { place: Place; onClose: () => void;
             label: <TypeName hue={hue(schema, type.name)}>{type.name}</TypeName>,
             hint: "show some",
             group: "Types",
-            run: () => go({ view: "query", graph, text: `MATCH (n:${type.name}) RETURN n LIMIT 50` }),
+            run: () => go({ view: "query", graph, text: `MATCH (n:${name(type.name)}) RETURN n LIMIT 50` }),
         })),
         ...graphs
             .filter((each) => each.name !== graph)

@@ -13,6 +13,8 @@ export interface NodeCell {
 
 export interface EdgeCell {
     type: string;
+    /** The name of its type in rows, if that is not `type`. */
+    edge?: string;
     from?: Json;
     to?: Json;
     properties: Record<string, Json>;

@@ -6,7 +6,7 @@ import { useSyncExternalStore } from "react";
 import type { Branch, Json, Schema } from "../base/api";
 import { get, graphPath } from "../base/data";
 import { NoAnswer, Problem, newKey, request } from "../base/request";
-import { type Row, type RowType, columns, idOf, isEdge, keyColumns, present } from "./rows";
+import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
 import { written } from "./values";
 
 export interface Edit {
@@ -159,7 +159,7 @@ function operation(schema: Schema, edit: Edit): Record<string, Json> {
         return { op: edit.op, type: edit.type, data: values };
     }
     const { from = null, to = null, ...data } = values;
-    return { op: edit.op, edge: edit.type, from, to, data };
+    return { op: edit.op, edge: edit.type, from, to, data: propertiesOf(data) };
 }
 
 /** The edits with what others have written meanwhile. */

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
 import { type EdgeCell, type NodeCell, cell } from "../base/values";
-import { name } from "../query/names";
+import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
 import { type Condition, condition, isNumber, numeric } from "./values";
 
@@ -26,6 +26,17 @@ export interface Selection {
     sort?: string | undefined;
 }
 
+/** The column of a property of an edge. Backticks tell properties called `from` and `to` from the ends. */
+const columnOf = (property: string): string => property.replace(/^(from|to)$/, "`$1`");
+
+/** The properties of an edge, from the values of its other columns. */
+export const propertiesOf = (values: Record<string, Json>): Record<string, Json> => renamed(values, propertyOf);
+
+const propertyOf = (column: string): string => column.replace(/^`(from|to)`$/, "$1");
+
+const renamed = (values: Record<string, Json>, rename: (name: string) => string): Record<string, Json> =>
+    Object.fromEntries(Object.entries(values).map(([each, value]) => [rename(each), value]));
+
 /** Columns for the ends of an edge. They belong to its identity. */
 const endProperty = (schema: Schema, end: "from" | "to", type: string): Property => {
     const node = schema.nodes.find((each) => each.name === type);
@@ -35,7 +46,7 @@ const endProperty = (schema: Schema, end: "from" | "to", type: string): Property
 
 export const columns = (schema: Schema, type: RowType): Property[] =>
     isEdge(type)
-        ? [endProperty(schema, "from", type.from), endProperty(schema, "to", type.to), ...type.properties]
+        ? [endProperty(schema, "from", type.from), endProperty(schema, "to", type.to), ...type.properties.map((each) => ({ ...each, name: columnOf(each.name) }))]
         : type.properties;
 
 /** The columns that identify a row; empty if the type has only generated ids. */
@@ -44,14 +55,9 @@ export function keyColumns(schema: Schema, type: RowType): string[] {
     if (!isEdge(type)) {
         return type.key;
     }
-    return isSimple(type.from) && isSimple(type.to) && !/@multi\b/.test(definition(schema, type))
-        ? ["from", "to", ...type.key]
+    return isSimple(type.from) && isSimple(type.to) && !type.multi ? ["from", "to", ...type.key.map(columnOf)]
         : [];
 }
-
-/** The line of the schema that begins the type. */
-const definition = (schema: Schema, type: RowType): string =>
-    schema.text.split("\n").find((line) => line.startsWith(`edge ${type.name}:`)) ?? "";
 
 /** The identity as a text, for maps. */
 export const idOf = (type: string, key: Record<string, Json>): string => JSON.stringify([type, key]);
@@ -60,7 +66,7 @@ export function rowOf(schema: Schema, type: RowType, value: Json): Row {
     const found = cell(value);
     const content = found.kind === "edge" ? found.edge : (found as { node: NodeCell }).node;
     const { from = null, to = null } = content as EdgeCell;
-    const values = isEdge(type) ? { from, to, ...content.properties } : content.properties;
+    const values = isEdge(type) ? { from, to, ...renamed(content.properties, columnOf) } : content.properties;
     return { key: Object.fromEntries(keyColumns(schema, type).map((each) => [each, values[each] ?? null])), values };
 }
 
@@ -72,11 +78,11 @@ function place(schema: Schema, type: RowType, column: string): string {
     if (isEdge(type) && (column === "from" || column === "to")) {
         return column === "from" ? `a.${endKey(schema, type.from)}` : `b.${endKey(schema, type.to)}`;
     }
-    return `n.${name(column)}`;
+    return `n.${name(isEdge(type) ? propertyOf(column) : column)}`;
 }
 
 const pattern = (type: RowType): string =>
-    isEdge(type) ? `(a:${name(type.from)})-[n:${name(type.name)}]->(b:${name(type.to)})` : `(n:${name(type.name)})`;
+    isEdge(type) ? edgePattern(type, "n") : `(n:${name(type.name)})`;
 
 export interface Filters {
     cypher: string;

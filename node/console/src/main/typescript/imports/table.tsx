@@ -6,7 +6,7 @@ import { count } from "../base/format";
 import { Segments, TypeName } from "../base/parts";
 
 const TYPES = ["String", "I64", "F64", "Decimal(18,4)", "Bool", "Date", "DateTime"];
-const NAMES = { type: /^[A-Z][A-Za-z\d_]{0,63}$/, property: /^[a-z][A-Za-z\d_]{0,63}$/ };
+const NAME = /^\P{Cc}{1,64}$/u;
 
 /** A field for a name. It reports a name when the user leaves it, and marks what is not one. */
 function Name({
@@ -15,14 +15,14 @@ function Name({
     value,
     onChange,
 }: {
-    of: keyof typeof NAMES;
+    of: "type" | "property";
     label: string;
     value: string;
     onChange: (name: string) => void;
 }) {
     const [typed, setTyped] = useState<string | null>(null);
     const text = typed ?? value;
-    const isValid = NAMES[of].test(text);
+    const isValid = NAME.test(text);
     const finish = () => {
         if (isValid && text !== value) {
             onChange(text);
@@ -39,8 +39,8 @@ function Name({
             title={
                 isValid
                     ? label
-                    : `The name of a ${of} begins with a ${of === "type" ? "capital" : "small"} letter, and has letters, digits and underscores`
-            }
+                    : `The name of a ${of} has 1 to 64 characters`
+}
             value={text}
             maxLength={100}
             size={Math.max(6, text.length)}

@@ -13,6 +13,8 @@ export const FUNCTIONS = (
     "toString toUpper trim type valueType"
 ).split(" ");
 
+const cypherName = (type: NodeType | EdgeType): string => ("from" in type ? type.relationshipType : type.name);
+
 /** The types that the variables of the query have, as far as its patterns name them. */
 function typesOf(schema: Schema, text: string, variable: string): (NodeType | EdgeType)[] {
     const found: (NodeType | EdgeType)[] = [];
@@ -20,7 +22,7 @@ function typesOf(schema: Schema, text: string, variable: string): (NodeType | Ed
         if (named === variable) {
             const names = types!.replaceAll("`", "").split(/[|&:]/);
             const all: (NodeType | EdgeType)[] = bracket === "(" ? schema.nodes : schema.edges;
-            found.push(...all.filter((each) => names.includes(each.name)));
+            found.push(...all.filter((each) => names.includes(cypherName(each))));
         }
     }
     return found;
@@ -44,12 +46,15 @@ function propertyOptions(schema: Schema, types: (NodeType | EdgeType)[]): Comple
 }
 
 function typeOptions(schema: Schema, types: (NodeType | EdgeType)[]): Completion[] {
-    return types.map((type) => {
-        const rows = schema.counts?.[type.name];
+    const pairs = new Map<string, (NodeType | EdgeType)[]>();
+    types.forEach((type) => pairs.set(cypherName(type), [...(pairs.get(cypherName(type)) ?? []), type]));
+    return [...pairs].map(([label, all]) => {
+        const type = all[0]!;
+        const { counts } = schema;
         return {
-            label: type.name,
-            apply: name(type.name),
-            detail: rows === undefined ? "" : count(rows),
+            label,
+            apply: name(label),
+            detail: counts ? count(all.reduce((sum, each) => sum + (counts[each.name] ?? 0), 0)) : "",
             type: "class",
             ...(type.description ? { info: type.description } : {}),
         };
@@ -81,7 +86,7 @@ export const completion =
         const inMap = /[([]\s*(\w*)\s*:\s*([\w`|&]+)\s*\{(?:[^{}]*,)?\s*(\w*)$/.exec(before);
         if (known && inMap) {
             const names = inMap[2]!.split(/[|&]/);
-            const types = [...known.nodes, ...known.edges].filter((each) => names.includes(each.name));
+            const types = [...known.nodes, ...known.edges].filter((each) => names.includes(cypherName(each)));
             return result(inMap[3]!, propertyOptions(known, types));
         }
         const word = /[A-Za-z_]\w*$/.exec(before)?.[0] ?? "";

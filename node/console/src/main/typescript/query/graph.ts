@@ -63,7 +63,7 @@ export function graphOf(rows: Json[][], schema: Schema | undefined): DrawnGraph 
 
 /** Adds a relationship if both of its nodes are in the result. */
 function addEdge(graph: DrawnGraph, schema: Schema | undefined, edge: EdgeCell): void {
-    const type = schema?.edges.find((each) => each.name === edge.type);
+    const type = schema?.edges.find((each) => each.name === (edge.edge ?? edge.type));
     if (!type || edge.from === undefined || edge.to === undefined) {
         return;
     }

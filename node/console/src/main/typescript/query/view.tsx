@@ -12,7 +12,7 @@ import { Bar } from "../frame";
 import { AtPicker } from "./at";
 import { Timeline } from "./timeline";
 import { download } from "./export";
-import { name } from "./names";
+import { edgePattern, name } from "./names";
 import { type Result, useRunner } from "./result";
 import { ResultBody } from "./results";
 import { ROWS_MAX, check } from "./run";
@@ -27,7 +27,7 @@ type QueryPlace = Extract<Place, { view: "query" }>;
 function example(schema: Schema): string {
     const edge = schema.edges.find((each) => (schema.counts?.[each.name] ?? 0) > 0);
     if (edge) {
-        return `MATCH (a:${name(edge.from)})-[r:${name(edge.name)}]->(b:${name(edge.to)})\nRETURN a, r, b LIMIT 50`;
+        return `MATCH ${edgePattern(edge, "r")}\nRETURN a, r, b LIMIT 50`;
     }
     const type = schema.nodes.find((each) => captionProperty(each)) ?? schema.nodes[0];
     return type ? `MATCH (n:${name(type.name)})\nRETURN n LIMIT 50` : "";

@@ -125,7 +125,7 @@ class Collection {
     }
 
     edge(edge: EdgeCell, state: State) {
-        const type = this.schema.edges.find((each) => each.name === edge.type);
+        const type = this.schema.edges.find((each) => each.name === (edge.edge ?? edge.type));
         if (type && edge.from !== undefined && edge.to !== undefined) {
             const from = nodeId(type.from, edge.from);
             const to = nodeId(type.to, edge.to);
@@ -146,7 +146,7 @@ class Collection {
         if (ends) {
             this.node(ends.from, from, undefined);
             this.node(ends.to, to, undefined);
-            this.edge({ type: ends.name, from, to, properties: data ?? before ?? {} }, state);
+            this.edge({ type: ends.relationshipType, edge: ends.name, from, to, properties: data ?? before ?? {} }, state);
         }
     }
 

@@ -7,7 +7,7 @@ import { Chip, Link, Loaded, Placeholder, Time, TypeName } from "../base/parts";
 import { captionProperty, hue } from "../base/values";
 import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
-import { name } from "../query/names";
+import { edgePattern, name } from "../query/names";
 import { CommitRow } from "./commits";
 
 const COMMITS = 6;
@@ -22,13 +22,13 @@ export function firstQueries(schema: Schema): { title: string; text: string }[] 
         const named = captionProperty(schema.nodes.find((each) => each.name === edge.from));
         queries.push(
             {
-                title: `${edge.from} nodes with ${edge.name} relationships`,
-                text: `MATCH (a:${from})-[r:${name(edge.name)}]->(b:${name(edge.to)})\nRETURN a, r, b LIMIT 50`,
+                title: `${edge.from} nodes with ${edge.relationshipType} relationships`,
+                text: `MATCH (a:${from})-[r:${name(edge.relationshipType)}]->(b:${name(edge.to)})\nRETURN a, r, b LIMIT 50`,
             },
             {
-                title: `${edge.from} nodes with the most ${edge.name} relationships`,
+                title: `${edge.from} nodes with the most ${edge.relationshipType} relationships`,
                 text:
-                    `MATCH (a:${from})-[r:${name(edge.name)}]->()\n` +
+                    `MATCH (a:${from})-[r:${name(edge.relationshipType)}]->()\n` +
                     `RETURN ${named ? `a, a.${name(named)}` : "a"}, count(r) AS number\n` +
                     "ORDER BY number DESC LIMIT 20",
             },
@@ -66,10 +66,10 @@ function Types({ graph, schema }: { graph: string; schema: Schema }) {
                         to={{
                             view: "query",
                             graph,
-                            text: `MATCH (a)-[r:${name(type.name)}]->(b)\nRETURN a, r, b LIMIT 50`,
+                            text: `MATCH ${edgePattern(type, "r")}\nRETURN a, r, b LIMIT 50`,
                         }}
                     >
-                        <span className="edge">{type.name}</span>
+                        <span className="edge">{type.relationshipType}</span>
                         <b>{count(schema.counts?.[type.name] ?? 0)}</b>
                         <small className="muted">
                             {type.from} <ArrowRight aria-label="to" /> {type.to}

@@ -37,8 +37,7 @@ function Picture({ schema, chosen, choose }: { schema: Schema; chosen: string; c
                     onClick={() => choose(arrow.name)}
                 >
                     <path d={arrow.path} markerEnd="url(#head)" />
-                    <text x={arrow.x} y={arrow.y + 4}>
-                        {arrow.name}
+                    <text x={arrow.x} y={arrow.y + 4}>{schema.edges.find((each) => each.name === arrow.name)?.relationshipType}
                     </text>
                 </g>
             ))}
@@ -79,7 +78,7 @@ function TypeDetails({
         <section className="type-details" id={`type-${type.name}`}>
             <button type="button" aria-expanded={open} data-row onClick={toggle}>
                 {ends ? (
-                    <span className="edge">{type.name}</span>
+                    <span className="edge">{type.relationshipType}</span>
                 ) : (
                     <TypeName hue={hue(schema, type.name)}>{type.name}</TypeName>
                 )}

@@ -46,7 +46,12 @@ public record Load(
         String message,
         @Nullable String key,
         Options options) {
-    private static final Pattern COLUMNS = Pattern.compile(":(?=(@id|[A-Za-z_][A-Za-z0-9_]*)=)");
+    private static final Pattern COLUMNS =
+            Pattern.compile(":(?=(@id|[\\p{L}_][\\p{L}\\p{Nd}_]*|(`[^`]*`){1,64})=)");
+
+    /** Up to the first equals sign that is not in backticks. */
+    private static final Pattern TYPE = Pattern.compile("(?:[^`=]++|`[^`]*+`){1,200}+=");
+
     private static final String BOUNDARY = "hedgerow-7f3c1b9e2d5a4c60";
 
     public Load {
@@ -103,7 +108,8 @@ public record Load(
 
     /** The file of a mapping such as {@code Airport=airports.csv:iata=code}. */
     public static Path fileOf(String mapping) {
-        int equals = mapping.indexOf('=');
+        Matcher type = TYPE.matcher(mapping);
+        int equals = type.lookingAt() ? type.end() - 1 : -1;
         if (equals < 1 || equals == mapping.length() - 1) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,

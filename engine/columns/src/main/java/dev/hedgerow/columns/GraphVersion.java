@@ -5,6 +5,7 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public final class GraphVersion {
     /** The values that tell a relationship from parallel ones; empty when there are none. */
     public List<Object> relationshipKey(long relationship) {
         return data.relationshipKey(relationship);
+    }
+
+    /** The type of a relationship, with its pair of ends. */
+    public EdgeType edgeType(long relationship) {
+        return tables.edges().get(TablesGraph.place(relationship)).type();
     }
 
     /** Nodes and relationships. */

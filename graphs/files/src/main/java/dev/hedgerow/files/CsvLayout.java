@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,12 +17,15 @@ import java.util.regex.Pattern;
  * target is a property; {@code from} and {@code to} of an edge (by default the columns with these
  * names; {@code from=a+b} is a key of several columns); {@code @id} for the id of the row; or
  * {@code _} for a column to leave out. A column without a target becomes the property with its
- * name. Column names with a comma cannot be mapped.
+ * name. Column names with a comma cannot be mapped. An edge type with several ends is {@code
+ * Source:TYPE:Target}. A name that is not a word needs backticks, and so does a property of an edge
+ * that is called {@code from} or {@code to}.
  *
  * @param shape whether rows are nodes or edges
  * @param type the name of the node or edge type
  * @param file the file, as error positions name it
- * @param targets target to column, in the order written; columns left out are in {@code leftOut}
+ * @param targets target to column, in the order written (see {@link #property}); columns left out
+ *     are in {@code leftOut}
  * @param leftOut the columns to leave out
  * @param nullWords unquoted fields that mean null; a quoted field is always a value
  */
@@ -40,9 +44,13 @@ public record CsvLayout(
     public static final String ID = "@id";
     private static final String LEAVE_OUT = "_";
 
-    private static final Pattern TYPE = Pattern.compile("[A-Z][A-Za-z0-9_]*");
-    private static final Pattern TARGET = Pattern.compile("@id|[A-Za-z_][A-Za-z0-9_]*");
-    private static final Pattern COLUMNS = Pattern.compile(":(?=(@id|[A-Za-z_][A-Za-z0-9_]*)=)");
+    /** A word, or any characters in backticks. */
+    private static final String NAME = "(?:[\\p{L}_][\\p{L}\\p{Nd}_]*+|(?:`[^`]*+`){1,64}+)";
+
+    private static final Pattern TYPE = Pattern.compile(NAME + "(?::" + NAME + ":" + NAME + ")?=");
+    private static final Pattern TARGET = Pattern.compile("(@id|" + NAME + ")=([^,]+)(,|$)");
+    private static final Pattern COLUMNS = Pattern.compile(":(?=(@id|" + NAME + ")=)");
+    private static final Pattern QUOTED = Pattern.compile("`((?:[^`]++|``)*+)`");
 
     public CsvLayout {
         targets = Collections.unmodifiableMap(new LinkedHashMap<>(targets));
@@ -85,11 +93,11 @@ public record CsvLayout(
     }
 
     private static CsvLayout parse(Shape shape, String text) {
-        int equals = text.indexOf('=');
-        if (equals < 0 || !TYPE.matcher(text.substring(0, equals)).matches()) {
+        Matcher type = TYPE.matcher(text);
+        if (!type.lookingAt()) {
             throw invalid(text, "it begins with a type and =, as in Airport=airports.csv");
         }
-        var rest = text.substring(equals + 1);
+        var rest = text.substring(type.end());
         var columns = COLUMNS.matcher(rest);
         Optional<String> list = Optional.empty();
         if (columns.find()) {
@@ -101,26 +109,62 @@ public record CsvLayout(
         }
         var targets = new LinkedHashMap<String, String>();
         var leftOut = new java.util.LinkedHashSet<String>();
-        for (String pair : list.map(it -> it.split(",", -1)).orElse(new String[0])) {
-            addPair(text, pair, targets, leftOut);
-        }
-        return new CsvLayout(
-                shape, text.substring(0, equals), path(text, rest), targets, leftOut, NULL_WORDS);
+        list.ifPresent(pairs -> addPairs(shape, text, pairs, targets, leftOut));
+        String name = unquoted(text.substring(0, type.end() - 1));
+        return new CsvLayout(shape, name, path(text, rest), targets, leftOut, NULL_WORDS);
     }
 
-    private static void addPair(
-            String text, String pair, Map<String, String> targets, Set<String> leftOut) {
-        int equals = pair.indexOf('=');
-        var target = equals < 0 ? "" : pair.substring(0, equals);
-        var column = pair.substring(equals + 1);
-        if (!TARGET.matcher(target).matches() || column.isEmpty()) {
-            throw invalid(text, "'" + pair + "' is not of the form property=column");
-        }
-        if (target.equals(LEAVE_OUT)) {
-            leftOut.add(column);
-        } else if (targets.putIfAbsent(target, column) != null) {
-            throw invalid(text, "'" + target + "' is mapped twice");
-        }
+    private static void addPairs(
+            Shape shape,
+            String text,
+            String pairs,
+            Map<String, String> targets,
+            Set<String> leftOut) {
+        Matcher pair = TARGET.matcher(pairs);
+        int at = 0;
+        do {
+            if (!pair.region(at, pairs.length()).lookingAt()) {
+                String found = pairs.substring(at).split(",", -1)[0];
+                throw invalid(text, "'" + found + "' is not of the form property=column");
+            }
+            String written = pair.group(1);
+            String target = written.startsWith("`") ? target(shape, unquoted(written)) : written;
+            if (written.equals(LEAVE_OUT)) {
+                leftOut.add(pair.group(2));
+            } else if (targets.putIfAbsent(target, pair.group(2)) != null) {
+                throw invalid(text, "'" + target + "' is mapped twice");
+            }
+            at = pair.end();
+        } while (!pair.group(3).isEmpty());
+    }
+
+    private static String unquoted(String names) {
+        return QUOTED.matcher(names)
+                .replaceAll(name -> Matcher.quoteReplacement(name.group(1).replace("``", "`")));
+    }
+
+    /** Whether a target is the id of the row or an end of an edge, and not a property. */
+    public boolean isSpecial(String target) {
+        return isSpecial(shape, target);
+    }
+
+    private static boolean isSpecial(Shape shape, String target) {
+        return target.equals(ID)
+                || (shape == Shape.EDGE && (target.equals(FROM) || target.equals(TO)));
+    }
+
+    /**
+     * The target for a property: its name, in backticks if the name alone is {@linkplain #isSpecial
+     * special}.
+     */
+    public static String target(Shape shape, String property) {
+        return isSpecial(shape, property) ? "`" + property + "`" : property;
+    }
+
+    /** The inverse of {@link #target}. */
+    public String property(String target) {
+        String name = unquoted(target);
+        return isSpecial(name) ? name : target;
     }
 
     private static Path path(String text, String path) {

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -235,5 +239,19 @@ final class CsvTest {
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_REQUEST))
                 .hasMessageContaining("The mapping '" + text + "' is not valid");
+    }
+
+    @Test
+    void mappingTakesPairsOfEndsAndNamesInBackticks() {
+        CsvLayout layout = CsvLayout.edge("`a=b`:works_at:_C=f.csv:`x, ``y`=c,to=d,`to`=e,`_`=f");
+        assertThat(layout.type()).isEqualTo("a=b:works_at:_C");
+        byte[] text = "from,c,d,e,f,to\n1,2,3,4,5,6\n".getBytes(StandardCharsets.UTF_8);
+        layout = CsvLayout.edge("R=f.csv:`x, ``y`=c,to=d,`from`=e,`_`=f");
+        try (var rows = Csv.of(layout, new ByteArrayInputStream(text), OptionalLong.empty())) {
+            var edge = (Row.EdgeRow) rows.next().orElseThrow();
+            assertThat(List.of(edge.from(), edge.to())).containsExactly(List.of("1"), List.of("3"));
+            assertThat(edge.values())
+                    .isEqualTo(Map.of("x, `y", "2", "from", "4", "_", "5", "to", "6"));
+        }
     }
 }

@@ -41,7 +41,8 @@ class MergeEquivalenceTest {
             }
             node Dog { chip: I64 @key }
             edge Knows: Person -> Person { since: I32? @index }
-            edge Owns: Person -> Dog @card(out: 0..2, in: 1..3)
+            node Cat { chip: I64 @key }
+            edge Owns: Person -> Dog | Cat @card(out: 0..2, in: 1..3)
             """;
 
     private static final String WIDER =
@@ -153,7 +154,7 @@ class MergeEquivalenceTest {
             }
             for (int i = 0; i < DOGS; i++) {
                 rows.add(large.node(RowOperation.DEFAULT, "Dog", "chip", i));
-                rows.add(large.edge(RowOperation.DEFAULT, "Owns", "p" + i, i));
+                rows.add(large.edge(RowOperation.DEFAULT, "Person:Owns:Dog", "p" + i, i));
             }
             return rows;
         }
@@ -178,17 +179,18 @@ class MergeEquivalenceTest {
             String a = "p" + random.nextInt(PEOPLE);
             String b = "p" + random.nextInt(PEOPLE);
             int dog = random.nextInt(DOGS);
+            String pet = random.nextInt(3) == 0 ? "Cat" : "Dog";
             boolean deletes = !whole && random.nextInt(4) == 0;
             RowOperation rowOperation = deletes ? RowOperation.DELETE : RowOperation.DEFAULT;
             return switch (random.nextInt(7)) {
                 case 0, 1 -> List.of(deletes ? large.forgets(a, b) : knows(a, b));
                 case 2 ->
                         deletes
-                                ? List.of(large.node(rowOperation, "Dog", "chip", dog))
+                                ? List.of(large.node(rowOperation, pet, "chip", dog))
                                 : List.of(
-                                        large.node(rowOperation, "Dog", "chip", dog),
-                                        large.edge(rowOperation, "Owns", a, dog));
-                case 3 -> List.of(large.edge(rowOperation, "Owns", a, dog));
+                                        large.node(rowOperation, pet, "chip", dog),
+                                        large.edge(rowOperation, "Person:Owns:" + pet, a, dog));
+                case 3 -> List.of(large.edge(rowOperation, "Person:Owns:" + pet, a, dog));
                 default ->
                         List.of(
                                 deletes

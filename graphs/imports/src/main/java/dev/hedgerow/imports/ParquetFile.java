@@ -68,7 +68,7 @@ public final class ParquetFile {
                 .forEach((target, column) -> {
                     boolean end = target.equals(CsvLayout.FROM) || target.equals(CsvLayout.TO);
                     if (!(end && layout.shape() == CsvLayout.Shape.EDGE)) {
-                        mapped.put(target, values.remove(column));
+                        mapped.put(layout.property(target), values.remove(column));
                     }
                 });
         if (layout.shape() == CsvLayout.Shape.NODE) {

@@ -6,6 +6,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,8 +82,12 @@ final class SampleQueries {
                 .toList();
     }
 
+    private static String name(EntityType type) {
+        return Schemas.quoted(type.declaredName());
+    }
+
     private static String count(NodeType node) {
-        return "MATCH (n:%s) RETURN count(*)".formatted(node.name());
+        return "MATCH (n:%s) RETURN count(*)".formatted(name(node));
     }
 
     /** The nodes with the most edges, or with the greatest sum of an amount. */
@@ -90,9 +95,9 @@ final class SampleQueries {
         String sum = amount(edge).map(name -> ", sum(e.%1$s) AS %1$s".formatted(name)).orElse("");
         return "MATCH (:%s)-[e:%s]->(n:%s) RETURN %s, count(*) AS edges%s ORDER BY edges DESC LIMIT %d"
                 .formatted(
-                        edge.from().name(),
-                        edge.name(),
-                        edge.to().name(),
+                        name(edge.from()),
+                        name(edge),
+                        name(edge.to()),
                         identity("n", edge.to()),
                         sum,
                         ROWS);
@@ -107,11 +112,11 @@ final class SampleQueries {
                     return Optional.of(
                             "MATCH (a:%s)<-[:%s]-(:%s)-[:%s]->(b:%s) RETURN %s, %s, count(*) AS paths ORDER BY paths DESC LIMIT %d"
                                     .formatted(
-                                            second.to().name(),
-                                            second.name(),
-                                            first.from().name(),
-                                            first.name(),
-                                            first.to().name(),
+                                            name(second.to()),
+                                            name(second),
+                                            name(first.from()),
+                                            name(first),
+                                            name(first.to()),
                                             identity("a", second.to()),
                                             identity("b", first.to()),
                                             ROWS));
@@ -125,7 +130,7 @@ final class SampleQueries {
         return amount(node)
                 .map(name ->
                         "MATCH (n:%s) WHERE n.%s IS NOT NULL RETURN n.%s, n.%2$s ORDER BY n.%2$s DESC LIMIT %d"
-                                .formatted(node.name(), name, label(node), ROWS));
+                                .formatted(name(node), name, Schemas.quoted(label(node)), ROWS));
     }
 
     /** The rows for each value of a property whose values repeat. */
@@ -137,11 +142,15 @@ final class SampleQueries {
                 .findFirst()
                 .map(property ->
                         "MATCH (n:%s) RETURN n.%s, count(*) AS nodes%s ORDER BY nodes DESC LIMIT %d"
-                                .formatted(node.name(), property.name(), average, ROWS));
+                                .formatted(
+                                        name(node),
+                                        Schemas.quoted(property.name()),
+                                        average,
+                                        ROWS));
     }
 
     private static String first(NodeType node) {
-        return "MATCH (n:%s) RETURN n LIMIT %d".formatted(node.name(), ROWS);
+        return "MATCH (n:%s) RETURN n LIMIT %d".formatted(name(node), ROWS);
     }
 
     /** A property whose sum has a meaning: an amount of money, a measurement or a quantity. */
@@ -159,14 +168,14 @@ final class SampleQueries {
                                 .filter(p ->
                                         WordNames.words(p.name()).stream().anyMatch(SUMS::contains))
                                 .findFirst())
-                .map(Property::name);
+                .map(property -> Schemas.quoted(property.name()));
     }
 
     /** The key and the label, because nodes with the same label are different groups. */
     private static String identity(String variable, NodeType node) {
         return Stream.concat(node.key().stream().map(Property::name), Stream.of(label(node)))
                 .distinct()
-                .map(name -> variable + "." + name)
+                .map(name -> variable + "." + Schemas.quoted(name))
                 .collect(Collectors.joining(", "));
     }
 
@@ -177,7 +186,8 @@ final class SampleQueries {
                         node.properties().stream()
                                 .filter(p -> p.type() == ValueType.Scalar.STRING)
                                 .map(Property::name)
-                                .filter(name -> WordNames.words(name).getLast().equals(label)))
+                                .filter(name ->
+                                        WordNames.words(name).reversed().indexOf(label) == 0))
                 .findFirst()
                 .or(() -> node.key().stream().map(Property::name).findFirst())
                 .orElseGet(() -> node.properties().getFirst().name());

@@ -39,10 +39,11 @@ final class SchemaEdit {
                                 new EdgeType(
                                         edge.number(),
                                         edge.name(),
+                                        edge.declaration(),
                                         nodes.getOrDefault(edge.from().name(), edge.from()),
                                         nodes.getOrDefault(edge.to().name(), edge.to()),
                                         edge.rules(),
-                                        changed(edge, change),
+                                        changed(edge, (_, _) -> unified(schema, edge, change)),
                                         edge.annotations()))
                         .toList();
         return new Schema(
@@ -51,6 +52,30 @@ final class SchemaEdit {
                 schema.interfaces(),
                 List.copyOf(nodes.values()),
                 edges);
+    }
+
+    /**
+     * The pairs of a declaration have one text, so each gets the new and nullable properties of
+     * all.
+     */
+    private static List<Property> unified(
+            Schema schema,
+            EdgeType edge,
+            BiFunction<EntityType, List<Property>, List<Property>> change) {
+        Map<String, Property> properties = new LinkedHashMap<>();
+        change.apply(edge, edge.properties()).forEach(each -> properties.put(each.name(), each));
+        int next = edge.shape().next().property() + properties.size();
+        for (EdgeType pair : schema.pairs(edge)) {
+            for (Property other : change.apply(pair, pair.properties())) {
+                Property own = properties.get(other.name());
+                if (own == null) {
+                    properties.put(other.name(), nullable(other, next++));
+                } else if (other.nullable()) {
+                    properties.put(own.name(), nullable(own));
+                }
+            }
+        }
+        return List.copyOf(properties.values());
     }
 
     private static RowDefinition changed(
@@ -64,8 +89,12 @@ final class SchemaEdit {
 
     /** The same property, which can be null. */
     static Property nullable(Property property) {
+        return nullable(property, property.number());
+    }
+
+    private static Property nullable(Property property, int number) {
         return new Property(
-                property.number(),
+                number,
                 property.name(),
                 property.type(),
                 true,

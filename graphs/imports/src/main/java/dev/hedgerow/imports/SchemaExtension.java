@@ -61,7 +61,7 @@ final class SchemaExtension {
         }
         Set<String> taken = new HashSet<>();
         Stream.concat(schema.nodes().stream(), schema.edges().stream())
-                .forEach(type -> taken.add(type.name()));
+                .forEach(type -> taken.add(type.declaredName()));
         return SchemaText.of(Drafts.of(unknown, known), taken);
     }
 

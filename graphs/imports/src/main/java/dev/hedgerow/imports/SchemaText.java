@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.TableDraft.Reference;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ final class SchemaText {
 
     private void node(TableDraft draft) {
         String file = quoted(ColumnNames.file(file(draft)));
-        text.append("\nnode %s @description(%s) {%n".formatted(draft.type, file));
+        text.append("\nnode %s @description(%s) {%n".formatted(Schemas.quoted(draft.type), file));
         // the edge has the value of a reference, unless the key needs it
         properties(draft, name -> draft.isReference(name) && !draft.key.contains(name));
         text.append("}\n");
@@ -52,7 +53,11 @@ final class SchemaText {
         Reference from = draft.references.get(0);
         Reference to = draft.references.get(1);
         text.append(
-                "\nedge %s: %s -> %s".formatted(draft.type, from.target().type, to.target().type));
+                "\nedge %s: %s -> %s"
+                        .formatted(
+                                Schemas.quoted(draft.type),
+                                Schemas.quoted(from.target().type),
+                                Schemas.quoted(to.target().type)));
         text.append(
                 " @description(%s) {%n"
                         .formatted(
@@ -78,9 +83,9 @@ final class SchemaText {
         text.append(
                 "\nedge %s: %s -> %s @description(%s)%n"
                         .formatted(
-                                name,
-                                draft.type,
-                                reference.target().type,
+                                Schemas.quoted(name),
+                                Schemas.quoted(draft.type),
+                                Schemas.quoted(reference.target().type),
                                 quoted(ColumnNames.column(reference.column().name()))));
     }
 
@@ -109,7 +114,9 @@ final class SchemaText {
         }
         draft.key.forEach(column -> key.add(names.getOrDefault(column, column)));
         if (key.size() > 1) {
-            text.append("    @key(").append(String.join(", ", key)).append(")\n");
+            text.append("    @key(")
+                    .append(String.join(", ", key.stream().map(Schemas::quoted).toList()))
+                    .append(")\n");
         }
     }
 
@@ -131,7 +138,8 @@ final class SchemaText {
                         .map(ColumnNames::currency)
                         .map(text -> " @description(%s)".formatted(quoted(text)))
                         .orElse("");
-        return "%s: %s%s%s".formatted(name, column.type(), nullable ? "?" : "", description);
+        return "%s: %s%s%s"
+                .formatted(Schemas.quoted(name), column.type(), nullable ? "?" : "", description);
     }
 
     private static String file(TableDraft draft) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How the rows of a table become nodes or edges of a schema. */
@@ -64,25 +65,66 @@ final class TableLayout {
         return types.stream()
                 .filter(type -> chosen.filter(type.name()::equals).isPresent())
                 .findFirst()
-                .or(() -> types.stream().filter(type -> isOf(type, table)).findFirst())
                 .or(() ->
-                        types.stream()
-                                .filter(type -> type.name().equalsIgnoreCase(table.type()))
-                                .findFirst())
+                        only(
+                                table,
+                                types,
+                                type -> chosen.filter(type.declaredName()::equals).isPresent()))
+                .or(() -> only(table, types, type -> isOf(type, table)))
+                .or(() -> only(table, types, type -> type.name().equalsIgnoreCase(table.type())))
+                .or(() -> only(table, types, type -> hasWords(type.name(), table)))
+                .or(() -> only(table, types, type -> hasWords(type.declaredName(), table)))
+                .or(() ->
+                        only(
+                                table,
+                                types,
+                                type ->
+                                        type.renamedFrom()
+                                                .filter(table.type()::equalsIgnoreCase)
+                                                .isPresent()))
                 .or(() ->
                         types.stream()
                                 .filter(type ->
-                                        type.renamedFrom()
-                                                .filter(table.type()::equalsIgnoreCase)
-                                                .isPresent())
-                                .findFirst())
-                .or(() ->
-                        types.stream()
-                                .filter(type -> guess && overlap(type, table) >= OVERLAP_MIN)
+                                        guess
+                                                && !hasPairs(schema, type)
+                                                && overlap(type, table) >= OVERLAP_MIN)
                                 .max(Comparator.comparingDouble(type -> overlap(type, table))));
     }
 
     /** Whether the description of the type names the table's file, or one with another date. */
+    private static boolean hasPairs(Schema schema, EntityType type) {
+        return type instanceof EdgeType && schema.edges(type.declaredName()).size() > 1;
+    }
+
+    /**
+     * Whether a name has the words of the file, as {@code Person:LIKES:Post} has those of
+     * person_likes_post.csv.
+     */
+    private static boolean hasWords(String name, TableProfile table) {
+        return WordNames.capitals(WordNames.words(name)).equalsIgnoreCase(table.type());
+    }
+
+    /**
+     * The first type that matches. Keys do not tell the pairs of an edge type apart, so it must be
+     * the only pair.
+     */
+    private static Optional<EntityType> only(
+            TableProfile table, List<EntityType> types, Predicate<EntityType> matches) {
+        List<EntityType> found = types.stream().filter(matches).toList();
+        if (found.size() > 1
+                && found.getFirst() instanceof EdgeType edge
+                && found.get(1).declaredName().equals(edge.declaredName())) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "%s does not say which node types its edges of %s connect: name the file after the pair, such as %s.csv"
+                            .formatted(
+                                    table.name(),
+                                    edge.declaredName(),
+                                    String.join("_", WordNames.words(edge.name()))));
+        }
+        return found.stream().findFirst();
+    }
+
     private static boolean isOf(EntityType type, TableProfile table) {
         return ColumnNames.fileOf(type.description())
                 .filter(file -> WordNames.type(file).equalsIgnoreCase(table.type()))
@@ -111,6 +153,7 @@ final class TableLayout {
         for (Property property : type.properties()) {
             String column = ColumnNames.columnOf(property.description()).orElse("");
             table.column(column)
+                    .or(() -> namesake(property.name()))
                     .or(() -> column(names, property.name()))
                     .or(() ->
                             property.renamedFrom()
@@ -121,18 +164,35 @@ final class TableLayout {
     }
 
     /** The column that would become a property of this name. */
+    /** The column with exactly the name of a property, unless the import maps it to another one. */
+    private Optional<ColumnProfile> namesake(String property) {
+        boolean mapped =
+                table.files().stream()
+                        .anyMatch(file ->
+                                file.targets().containsValue(property)
+                                        || file.targets().containsKey(property));
+        boolean end = type instanceof EdgeType && endColumns().contains(property);
+        return mapped || end ? Optional.empty() : table.column(property);
+    }
+
+    /** The columns with the keys of the source and the target of an edge. */
+    private List<String> endColumns() {
+        List<String> columns = ColumnNames.endsOf(type.description());
+        return columns.isEmpty() ? List.of("from", "to") : columns;
+    }
+
     private Optional<ColumnProfile> column(Map<String, String> names, String property) {
         return table.columns().stream()
                 .filter(c -> property.equalsIgnoreCase(names.get(c.name())))
+                .filter(c -> type.property(c.name()).isEmpty() || namesake(c.name()).isEmpty())
                 .findFirst();
     }
 
     private void addEnds(Schema schema) {
         switch (type) {
             case EdgeType edge -> {
-                List<String> columns = ColumnNames.endsOf(edge.description());
-                ends.add(end(edge, edge.from(), columns.isEmpty() ? "from" : columns.getFirst()));
-                ends.add(end(edge, edge.to(), columns.isEmpty() ? "to" : columns.getLast()));
+                ends.add(end(edge, edge.from(), endColumns().getFirst()));
+                ends.add(end(edge, edge.to(), endColumns().getLast()));
             }
             case NodeType node ->
                     schema.edges().stream()
@@ -141,8 +201,18 @@ final class TableLayout {
                                     ColumnNames.columnOf(edge.description())
                                             .flatMap(table::column)
                                             .ifPresent(column ->
-                                                    ends.add(new End(edge, edge.to(), column))));
+                                                    ends.add(reference(schema, edge, column))));
         }
+    }
+
+    private End reference(Schema schema, EdgeType edge, ColumnProfile column) {
+        if (schema.countedTogether(edge, true).size() > 1) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "The column '%s' of %s can refer to several node types: declare %s separately for each, with its own column"
+                            .formatted(column.name(), table.name(), edge.declaredName()));
+        }
+        return new End(edge, edge.to(), column);
     }
 
     private End end(EdgeType edge, NodeType target, String column) {

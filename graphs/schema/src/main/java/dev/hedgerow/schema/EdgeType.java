@@ -3,15 +3,22 @@ package dev.hedgerow.schema;
 import java.util.List;
 
 /**
- * A type of edges. An edge is identified by its type, its ends and its {@linkplain #key() key}. If
- * {@code @multi} allows parallel edges without a key, a generated id identifies them.
+ * The edges of one relationship type between one pair of node types. A declaration with several
+ * ends has one {@code EdgeType} for each pair, like a relationship table group of Kùzu. They have
+ * the same {@linkplain #declaredName() declared name}, and are stored independently.
  *
+ * <p>An edge is identified by its type, its ends and its {@linkplain #key() key}. If {@code @multi}
+ * allows parallel edges without a key, a generated id identifies them.
+ *
+ * @param name the declared name if no other type or interface of the schema has it, else the
+ *     {@linkplain #qualifiedName() qualified name}. {@link Schema} assigns it.
  * @param from the type of the source nodes
  * @param to the type of the target nodes
  */
 public record EdgeType(
         int number,
         String name,
+        Declaration declaration,
         NodeType from,
         NodeType to,
         Rules rules,
@@ -23,7 +30,29 @@ public record EdgeType(
     }
 
     /**
-     * The allowed number of edges.
+     * The {@code edge} declaration that a pair of ends belongs to.
+     *
+     * @param name the relationship type in Cypher
+     * @param id the same for all pairs of the declaration. {@link Schema} makes it the lowest of
+     *     their numbers, so that branches agree on it.
+     * @param sourceInterfaces the interfaces that it names as sources
+     * @param targetInterfaces the interfaces that it names as targets
+     */
+    public record Declaration(
+            String name, int id, List<String> sourceInterfaces, List<String> targetInterfaces) {
+        public Declaration {
+            sourceInterfaces = List.copyOf(sourceInterfaces);
+            targetInterfaces = List.copyOf(targetInterfaces);
+        }
+
+        /** The same declaration with another id. */
+        public Declaration withId(int other) {
+            return new Declaration(name, other, sourceInterfaces, targetInterfaces);
+        }
+    }
+
+    /**
+     * The allowed number of edges, counted over all pairs of a declaration.
      *
      * @param multi whether parallel edges have generated ids
      * @param outgoing edges of one source node
@@ -31,6 +60,34 @@ public record EdgeType(
      */
     public record Rules(boolean multi, Cardinality outgoing, Cardinality incoming) {
         public static final Rules NONE = new Rules(false, Cardinality.ANY, Cardinality.ANY);
+    }
+
+    @Override
+    public String declaredName() {
+        return declaration.name();
+    }
+
+    /**
+     * The name with both ends, in the form of DGL's canonical edge types: {@code
+     * Person:LIKES:Post}.
+     */
+    public String qualifiedName() {
+        return from.name() + ":" + declaredName() + ":" + to.name();
+    }
+
+    /** The node type that the edges leave ({@code outgoing}) or enter. */
+    public NodeType end(boolean outgoing) {
+        return outgoing ? from : to;
+    }
+
+    /** The number of edges that may leave ({@code outgoing}) or enter one node. */
+    public Cardinality cardinality(boolean outgoing) {
+        return outgoing ? outgoing() : incoming();
+    }
+
+    /** The same type with another name and declaration. */
+    public EdgeType with(String otherName, Declaration other) {
+        return new EdgeType(number, otherName, other, from, to, rules, shape, annotations);
     }
 
     public boolean isMulti() {

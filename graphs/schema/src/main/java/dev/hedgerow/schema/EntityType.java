@@ -11,7 +11,13 @@ public sealed interface EntityType permits NodeType, EdgeType {
      */
     int number();
 
+    /** Unique among the types of a schema. Rows, changes and counts name a type by it. */
     String name();
+
+    /** The name in the schema's text and in Cypher, which edge types can share. */
+    default String declaredName() {
+        return name();
+    }
 
     RowDefinition shape();
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.schema.language.Printer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,6 +55,6 @@ public record Property(
     /** The text in the schema language: {@code age: I32?}. */
     @Override
     public String toString() {
-        return name + ": " + type + (nullable ? "?" : "");
+        return Printer.name(name) + ": " + type + (nullable ? "?" : "");
     }
 }

@@ -3,9 +3,14 @@ package dev.hedgerow.schema;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.language.SystemTypes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,7 +29,12 @@ public final class Schema {
     private final List<NodeType> nodes;
     private final List<EdgeType> edges;
     private final Map<Integer, EntityType> byNumber = new LinkedHashMap<>();
-    private final Map<String, EntityType> byName = new LinkedHashMap<>();
+    private final Map<String, NodeType> nodesByName = new HashMap<>();
+
+    /** By declared name, and by qualified name. */
+    private final Map<String, List<EdgeType>> edgesByName = new HashMap<>();
+
+    private final Map<Integer, List<EdgeType>> declarations = new LinkedHashMap<>();
 
     /**
      * @param version counted from 1
@@ -40,15 +50,46 @@ public final class Schema {
         this.nextNumber = nextNumber;
         this.interfaces = List.copyOf(interfaces);
         this.nodes = List.copyOf(nodes);
-        this.edges = List.copyOf(edges);
         enter(SystemTypes.QUERY);
         nodes.forEach(this::enter);
-        edges.forEach(this::enter);
+        this.edges = named(edges);
+        this.edges.forEach(this::enter);
     }
 
-    private void enter(EntityType type) {
+    private void enter(NodeType type) {
         byNumber.put(type.number(), type);
-        byName.put(type.name(), type);
+        nodesByName.put(type.name(), type);
+    }
+
+    private void enter(EdgeType type) {
+        byNumber.put(type.number(), type);
+        edgesByName.computeIfAbsent(type.declaredName(), _ -> new ArrayList<>()).add(type);
+        edgesByName.computeIfAbsent(type.qualifiedName(), _ -> new ArrayList<>()).add(type);
+        declarations.computeIfAbsent(type.declaration().id(), _ -> new ArrayList<>()).add(type);
+    }
+
+    /** Assigns the names of edge types and the ids of their declarations. */
+    private List<EdgeType> named(List<EdgeType> types) {
+        var taken = new HashSet<String>(nodesByName.keySet());
+        interfaces.forEach(type -> taken.add(type.name()));
+        var shared = new HashSet<String>();
+        var lowest = new HashMap<Integer, Integer>();
+        for (EdgeType type : types) {
+            if (!taken.add(type.declaredName())) {
+                shared.add(type.declaredName());
+            }
+            lowest.merge(type.declaration().id(), type.number(), Math::min);
+        }
+        var named = new ArrayList<EdgeType>();
+        for (EdgeType type : types) {
+            String name = type.declaredName();
+            int id = Objects.requireNonNull(lowest.get(type.declaration().id()));
+            named.add(
+                    type.with(
+                            shared.contains(name) ? type.qualifiedName() : name,
+                            type.declaration().withId(id)));
+        }
+        return List.copyOf(named);
     }
 
     public int version() {
@@ -69,8 +110,34 @@ public final class Schema {
         return nodes;
     }
 
+    /** One type for each pair of ends of each declaration. */
     public List<EdgeType> edges() {
         return edges;
+    }
+
+    /** The edge types with this declared or qualified name; empty if there is none. */
+    public List<EdgeType> edges(String name) {
+        return Collections.unmodifiableList(edgesByName.getOrDefault(name, List.of()));
+    }
+
+    /** The edge types grouped by declaration, in the order of the schema's text. */
+    public List<List<EdgeType>> declarations() {
+        return declarations.values().stream().map(List::copyOf).toList();
+    }
+
+    /** All pairs of the declaration of an edge type of this schema, including that type. */
+    public List<EdgeType> pairs(EdgeType type) {
+        return Collections.unmodifiableList(
+                Objects.requireNonNull(declarations.get(type.declaration().id())));
+    }
+
+    /**
+     * The types whose edges count towards the same {@code @card} limit of a node: the {@linkplain
+     * #pairs pairs} with the same source ({@code outgoing}) or the same target.
+     */
+    public List<EdgeType> countedTogether(EdgeType type, boolean outgoing) {
+        int end = type.end(outgoing).number();
+        return pairs(type).stream().filter(pair -> pair.end(outgoing).number() == end).toList();
     }
 
     /** The node types of the system, and those of the schema. */
@@ -83,15 +150,22 @@ public final class Schema {
 
     /** Whether the type with this name belongs to the system. */
     public static boolean isSystem(String type) {
-        return type.startsWith("_");
+        return type.equals(QUERIES);
     }
 
     public Optional<NodeType> node(String name) {
-        return byName.get(name) instanceof NodeType type ? Optional.of(type) : Optional.empty();
+        return Optional.ofNullable(nodesByName.get(name));
     }
 
+    /**
+     * The edge type with this name; empty if there is none, or if {@linkplain #edges(String)
+     * several} have it.
+     */
     public Optional<EdgeType> edge(String name) {
-        return byName.get(name) instanceof EdgeType type ? Optional.of(type) : Optional.empty();
+        List<EdgeType> named = edgesByName.get(name);
+        return named != null && named.size() == 1
+                ? Optional.of(named.getFirst())
+                : Optional.empty();
     }
 
     public Optional<InterfaceType> interfaceType(String name) {

@@ -25,7 +25,11 @@ public sealed interface SchemaStep {
         return switch (this) {
             case AddType _ -> "Existing rows and queries stay as they are.";
             case RenameType(EntityType before, _) ->
-                    "Its rows stay. Queries with the name %s fail.".formatted(before.name());
+                    "Its rows stay. Queries with the name %s fail."
+                            .formatted(before.declaredName());
+            case ChangeRowName _ ->
+                    "Queries stay as they are. Rows, changes and counts have the new name.";
+            case ChangeEnds _ -> "Existing rows and queries stay as they are.";
             case DropType _ -> "Its rows are deleted. Queries with its name fail.";
             case AddProperty(_, Property property) ->
                     property.filler().isPresent()
@@ -63,6 +67,26 @@ public sealed interface SchemaStep {
         @Override
         public String toString() {
             return "rename " + before + " to " + name;
+        }
+    }
+
+    /** Changes the {@linkplain EdgeType#name() name} of an edge type, but not its declared name. */
+    record ChangeRowName(EdgeType before, String name) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "call the rows of " + before + " " + name;
+        }
+    }
+
+    /**
+     * Moves a pair of ends to another declaration, or changes the interfaces that stand for it.
+     *
+     * @param ends of the declaration, as text
+     */
+    record ChangeEnds(EdgeType type, String ends) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "declare " + type + " as part of " + ends;
         }
     }
 

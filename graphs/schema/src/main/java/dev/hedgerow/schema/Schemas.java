@@ -41,6 +41,14 @@ public final class Schemas {
         return Printer.print(schema);
     }
 
+    /**
+     * The name of a type as the schema language and Cypher write it: in backticks unless it is a
+     * plain word.
+     */
+    public static String quoted(String name) {
+        return Printer.typeName(name);
+    }
+
     /** Encodes the schema with its numbers for storage. */
     public static Tuple encode(Schema schema) {
         return SchemaCodec.encode(schema);

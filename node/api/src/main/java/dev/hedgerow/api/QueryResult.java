@@ -78,9 +78,16 @@ public record QueryResult(
             String id,
             Map<String, @Nullable Object> properties) {}
 
-    /** An edge in a cell, with the keys of its ends where they are known. */
+    /**
+     * An edge in a cell, with the keys of its ends where they are known.
+     *
+     * @param type the relationship type
+     * @param edge the type's name in rows, such as {@code Person:LIKES:Post}, if it is not {@code
+     *     type}
+     */
     public record EdgeCell(
             String type,
+            Optional<String> edge,
             Optional<Object> from,
             Optional<Object> to,
             Map<String, @Nullable Object> properties) {}

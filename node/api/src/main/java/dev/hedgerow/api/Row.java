@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param op default: {@code merge} for types with a key, else {@code insert}. {@code upsert}
  *     replaces the whole row.
+ * @param edge the edge type; {@code Source:TYPE:Target} if it connects several pairs of node types
  * @param from the key of the source node. A composite key is an array.
  * @param to the key of the target node. A composite key is an array.
  * @param ifVersion the write is refused if another commit changed the row since

@@ -32,9 +32,19 @@ public record Schema(
             List<Property> properties,
             Optional<String> description) {}
 
-    /** An edge type between two node types. */
+    /**
+     * The edges of one type between two node types. A type with several ends is listed once for
+     * each pair of them.
+     *
+     * @param name the name in rows, changes and counts: the relationship type, or {@code
+     *     Source:TYPE:Target} if another pair or type has that name too
+     * @param relationshipType the name in Cypher
+     * @param multi whether parallel edges have generated ids
+     */
     public record EdgeType(
             String name,
+            String relationshipType,
+            boolean multi,
             List<String> key,
             List<Property> properties,
             Optional<String> description,

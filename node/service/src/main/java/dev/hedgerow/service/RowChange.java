@@ -17,6 +17,7 @@ public sealed interface RowChange {
      * An update or deletion of all rows with some values.
      *
      * @param type a node type, an edge type or an interface
+     * @param isEdge whether it is the edge type, if a node type has the same name
      * @param where raw values by the names of properties; null finds rows without a value
      * @param data raw values to set; empty for a deletion
      */
@@ -24,6 +25,7 @@ public sealed interface RowChange {
             SourceLocation place,
             RowOperation operation,
             String type,
+            boolean isEdge,
             Map<String, @Nullable Object> where,
             Map<String, @Nullable Object> data)
             implements RowChange {
@@ -32,11 +34,13 @@ public sealed interface RowChange {
                 SourceLocation place,
                 RowOperation operation,
                 String type,
+                boolean isEdge,
                 Map<String, @Nullable Object> where,
                 Map<String, @Nullable Object> data) {
             this.place = place;
             this.operation = operation;
             this.type = type;
+            this.isEdge = isEdge;
             this.where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
             this.data = Collections.unmodifiableMap(new LinkedHashMap<>(data));
         }

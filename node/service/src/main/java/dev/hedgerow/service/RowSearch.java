@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds rows of one type, or of all types of an interface, by property values. */
+/**
+ * Finds rows of one type, or of all types of an interface or pairs of an edge type, by property
+ * values.
+ */
 public final class RowSearch {
     private RowSearch() {}
 
@@ -96,7 +99,7 @@ public final class RowSearch {
                                         edge,
                                         requested.values(),
                                         after(requested, type, EdgeKey.class),
-                                        max));
+                                        max - edges.size()));
             }
         }
         boolean more = nodes.size() + edges.size() == max;
@@ -116,7 +119,7 @@ public final class RowSearch {
      * The remaining types to search, beginning with the type of the last row of the previous page.
      */
     private static List<EntityType> types(Schema schema, FindRequest requested) {
-        List<EntityType> all = named(schema, requested.type());
+        List<EntityType> all = withProperties(named(schema, requested.type()), requested.values());
         Optional<String> from = requested.after().map(EntityKey::type);
         if (from.isEmpty()) {
             return all;
@@ -132,29 +135,59 @@ public final class RowSearch {
         return left;
     }
 
-    /** The type with this name, or the types that implement the interface. */
+    /**
+     * Declarations of one edge type can have different properties, and those without a requested
+     * value cannot match. If none remains, all are searched, which reports the unknown property.
+     */
+    public static List<EntityType> withProperties(
+            List<EntityType> types, Map<String, @Nullable Object> values) {
+        List<String> names =
+                values.keySet().stream().filter(name -> values.get(name) != null).toList();
+        List<EntityType> able =
+                types.stream()
+                        .filter(type ->
+                                type instanceof NodeType
+                                        || names.stream()
+                                                .allMatch(name -> type.property(name).isPresent()))
+                        .toList();
+        return able.isEmpty() ? types : able;
+    }
+
+    /**
+     * The node type with this name, the types that implement the interface, or else the pairs of
+     * the edge type.
+     */
     public static List<EntityType> named(Schema schema, String name) {
         Optional<InterfaceType> shared = schema.interfaceType(name);
         if (shared.isPresent()) {
             return List.copyOf(schema.implementing(shared.get()));
         }
-        Optional<EntityType> type =
-                schema.node(name).<EntityType>map(node -> node).or(() -> schema.edge(name));
-        return List.of(
-                type.orElseThrow(() -> {
-                    List<String> names =
-                            Stream.of(
-                                            schema.nodes().stream().map(NodeType::name),
-                                            schema.edges().stream().map(EdgeType::name),
-                                            schema.interfaces().stream().map(InterfaceType::name))
-                                    .flatMap(each -> each)
-                                    .toList();
-                    String fix = SpellingSuggester.fix(name, names);
-                    return HedgerowException.of(
-                            Failure.INVALID_REQUEST,
-                            "There is no type '%s' in the schema%s"
-                                    .formatted(name, fix.isEmpty() ? "" : ": " + fix));
-                }));
+        return schema.node(name).map(List::<EntityType>of).orElseGet(() -> edgeTypes(schema, name));
+    }
+
+    /** The pairs of the edge type with this declared or qualified name; at least one. */
+    public static List<EntityType> edgeTypes(Schema schema, String name) {
+        List<EntityType> pairs = List.copyOf(schema.edges(name));
+        if (!pairs.isEmpty()) {
+            return pairs;
+        }
+        if (schema.node(name).isPresent() || schema.interfaceType(name).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "'%s' is not an edge type: name it as \"type\"".formatted(name));
+        }
+        List<String> names =
+                Stream.of(
+                                schema.nodes().stream().map(NodeType::name),
+                                schema.edges().stream().map(EdgeType::declaredName).distinct(),
+                                schema.interfaces().stream().map(InterfaceType::name))
+                        .flatMap(each -> each)
+                        .toList();
+        String fix = SpellingSuggester.fix(name, names);
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "There is no type '%s' in the schema%s"
+                        .formatted(name, fix.isEmpty() ? "" : ": " + fix));
     }
 
     private static <K extends EntityKey> Optional<K> after(

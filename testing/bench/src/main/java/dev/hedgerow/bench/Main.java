@@ -3,6 +3,7 @@ package dev.hedgerow.bench;
 import dev.hedgerow.bench.cluster.ClusterBench;
 import dev.hedgerow.bench.cluster.FailoverBench;
 import dev.hedgerow.bench.cluster.GroupBench;
+import dev.hedgerow.bench.ladybug.LadybugBench;
 import dev.hedgerow.bench.ldbc.LdbcBench;
 import dev.hedgerow.bench.tables.ScanBench;
 import dev.hedgerow.bench.tables.TableTarget;
@@ -13,18 +14,34 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs all benchmarks, or those whose names are given. {@code --peer=NAME=http://HOST:PORT@PID}
- * adds another server of the DynamoDB API to the comparison.
+ * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
+ * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
+ * Python that has LadybugDB, and {@code --only=PATTERN} the queries that are compared with it.
  */
 public final class Main {
     private static final String PEER = "--peer=";
 
+    private static final List<String> OPTIONS =
+            List.of(PEER, "--ldbc=", "--lsqb=", "--python=", "--only=");
+
     private Main() {}
 
+    private static Optional<String> option(String[] args, String prefix) {
+        return Arrays.stream(args)
+                .filter(arg -> arg.startsWith(prefix))
+                .map(arg -> arg.substring(prefix.length()))
+                .findFirst();
+    }
+
     public static void main(String[] args) throws Exception {
-        var requested = Arrays.stream(args).filter(arg -> !arg.startsWith(PEER)).toList();
+        var requested =
+                Arrays.stream(args)
+                        .filter(arg -> OPTIONS.stream().noneMatch(arg::startsWith))
+                        .toList();
         List<TableTarget> peers =
                 Arrays.stream(args)
                         .filter(arg -> arg.startsWith(PEER))
@@ -39,7 +56,11 @@ public final class Main {
                         new GraphBench(),
                         new CypherBench(),
                         new LargeGraphBench(),
-                        new LdbcBench(),
+                        new LdbcBench(option(args, "--ldbc=").map(Path::of)),
+                        new LadybugBench(
+                                option(args, "--python=").orElse("python3"),
+                                option(args, "--lsqb=").map(Path::of),
+                                option(args, "--only=").orElse("")),
                         new HttpBench(),
                         new ReviewBench(),
                         new TablesBench(peers),

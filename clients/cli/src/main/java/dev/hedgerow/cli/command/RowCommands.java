@@ -164,7 +164,7 @@ public final class RowCommands {
 
     /** The file of {@code TYPE=FILE}, which some write without an option. */
     private static String plain(Path argument) {
-        return argument.toString().replaceFirst("^[A-Za-z0-9_]+=", "");
+        return argument.toString().replaceFirst("^[\\p{L}\\p{N}_:]+=", "");
     }
 
     void printWritten(String verb, WriteResult writeResult, boolean preview) {

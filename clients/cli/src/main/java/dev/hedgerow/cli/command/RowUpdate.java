@@ -59,6 +59,14 @@ final class RowUpdate {
         Schema schema = calls.schema(Optional.of(branch));
         schema.nodes().forEach(node -> learn(node.name(), node.key(), node.properties()));
         schema.edges().forEach(edge -> learn(edge.name(), edge.key(), edge.properties()));
+        // the conditions apply to all pairs of an edge type
+        properties.computeIfAbsent(
+                type,
+                _ ->
+                        schema.edges().stream()
+                                .filter(edge -> edge.relationshipType().equals(type))
+                                .flatMap(edge -> edge.properties().stream())
+                                .toList());
         checkNames();
         Path file = Files.createTempFile("hedgerow-update-", ".jsonl");
         try {

@@ -65,7 +65,7 @@ final class CypherCompleter implements Completer {
 
     CypherCompleter(Schema schema) {
         schema.nodes().forEach(type -> labels.add(type.name()));
-        schema.edges().forEach(type -> relationshipTypes.add(type.name()));
+        schema.edges().forEach(type -> relationshipTypes.add(type.relationshipType()));
         Stream.concat(
                         schema.nodes().stream().flatMap(type -> type.properties().stream()),
                         schema.edges().stream().flatMap(type -> type.properties().stream()))
@@ -100,7 +100,16 @@ final class CypherCompleter implements Completer {
             default -> words.addAll(begun.isEmpty() ? List.of() : KEYWORDS);
         }
         words.removeIf(word -> !word.toLowerCase(java.util.Locale.ROOT).startsWith(begun));
+        if (":".equals(last.group(1)) || ".".equals(last.group(1))) {
+            words.replaceAll(CypherCompleter::quoted);
+        }
         return words;
+    }
+
+    private static String quoted(String name) {
+        return name.matches("[\\p{L}_][\\p{L}\\p{Nd}_]*")
+                ? name
+                : "`" + name.replace("`", "``") + "`";
     }
 
     private static boolean isInRelationship(String text) {

@@ -29,7 +29,7 @@ record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     @Override
     public Set<String> relationshipTypes() {
         return schema.edges().stream()
-                .map(EntityType::name)
+                .map(EntityType::declaredName)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
@@ -44,7 +44,8 @@ record SchemaVocabulary(Schema schema) implements GraphVocabulary {
 
     @Override
     public Set<String> relationshipProperties(String type) {
-        return schema.edge(type).map(each -> names(each.properties())).orElse(Set.of());
+        return names(
+                schema.edges(type).stream().flatMap(each -> each.properties().stream()).toList());
     }
 
     private static Set<String> names(List<Property> properties) {

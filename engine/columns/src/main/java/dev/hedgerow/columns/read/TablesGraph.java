@@ -51,7 +51,7 @@ public final class TablesGraph implements GraphData {
         this.loops = new Loops(tables);
         for (int i = 0; i < sources.length; i++) {
             EdgeType type = tables.edges().get(i).type();
-            types.add(Set.of(type.name()));
+            types.add(Set.of(type.declaredName()));
             sources[i] = base(tables.nodeType(type.from().name()));
             targets[i] = base(tables.nodeType(type.to().name()));
         }
@@ -196,7 +196,7 @@ public final class TablesGraph implements GraphData {
 
     @Override
     public String type(long relationship) {
-        return edge(relationship).type().name();
+        return edge(relationship).type().declaredName();
     }
 
     @Override
@@ -235,7 +235,7 @@ public final class TablesGraph implements GraphData {
         List<Object> key = relationshipKey(relationship);
         return "%s%s->%s%s"
                 .formatted(
-                        type(relationship),
+                        edge(relationship).type().qualifiedName(),
                         key(source(relationship)),
                         key(target(relationship)),
                         key.isEmpty() ? "" : key);

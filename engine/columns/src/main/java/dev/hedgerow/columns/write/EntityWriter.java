@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,16 +122,7 @@ final class EntityWriter implements GraphWriter {
     @Override
     public long createRelationship(
             String name, long source, long target, Map<String, Object> properties) {
-        EdgeType type =
-                schema().edge(name)
-                        .orElseThrow(() ->
-                                CypherError.UNKNOWN_NAME.of(
-                                        PropertyChanges.unknown(
-                                                "The schema has no relationship type " + name,
-                                                name,
-                                                relationshipTypes())));
-        requireEnd(type, type.from(), source, "begin");
-        requireEnd(type, type.to(), target, "end");
+        EdgeType type = edgeType(name, source, target);
         Map<Integer, Object> values = PropertyChanges.created(type, properties);
         boolean generated = type.isMulti() && type.key().isEmpty();
         var key =
@@ -153,21 +145,44 @@ final class EntityWriter implements GraphWriter {
                 .createRelationship(PendingEntity.created(key, type, values), source, target);
     }
 
-    private List<String> relationshipTypes() {
-        return schema().edges().stream().map(EdgeType::name).toList();
+    /** The pair of a relationship type that connects the types of two nodes. */
+    private EdgeType edgeType(String name, long source, long target) {
+        List<EdgeType> pairs =
+                schema().edges(name).stream()
+                        .filter(each -> each.declaredName().equals(name))
+                        .toList();
+        if (pairs.isEmpty()) {
+            throw CypherError.UNKNOWN_NAME.of(
+                    PropertyChanges.unknown(
+                            "The schema has no relationship type " + name,
+                            name,
+                            List.copyOf(graph.vocabulary().relationshipTypes())));
+        }
+        return withEnd(withEnd(pairs, source, true), target, false).getFirst();
     }
 
     private List<Object> nodeKey(long node) {
         return ((EntityKey.NodeKey) graph.readable(graph.node(node)).key()).key();
     }
 
-    private void requireEnd(EdgeType type, NodeType expected, long node, String verb) {
-        EntityType found = graph.tables().nodes().get(TablesGraph.place(node)).type();
-        if (!found.name().equals(expected.name())) {
+    /** The pairs that begin or end at the type of a node; at least one. */
+    private List<EdgeType> withEnd(List<EdgeType> pairs, long node, boolean source) {
+        NodeType found = graph.tables().nodes().get(TablesGraph.place(node)).type();
+        List<EdgeType> matching =
+                pairs.stream().filter(pair -> pair.end(source).number() == found.number()).toList();
+        if (matching.isEmpty()) {
             throw CypherError.UNSUPPORTED.of(
                     "A relationship of the type %s must %s at a node of the type %s, not %s."
-                            .formatted(type.name(), verb, expected.name(), found.name()));
+                            .formatted(
+                                    pairs.getFirst().declaredName(),
+                                    source ? "begin" : "end",
+                                    pairs.stream()
+                                            .map(pair -> pair.end(source).name())
+                                            .distinct()
+                                            .collect(Collectors.joining(" or ")),
+                                    found.name()));
         }
+        return matching;
     }
 
     private boolean exists(EntityKey.EdgeKey key, long source, long target) {

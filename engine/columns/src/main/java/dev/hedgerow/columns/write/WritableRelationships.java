@@ -61,7 +61,7 @@ final class WritableRelationships implements RelationshipSet {
             int place = TablesGraph.place(node);
             for (int i = 0; i < tables.edges().size(); i++) {
                 EdgeTable table = tables.edges().get(i);
-                if (!types.test(Set.of(table.type().name()))) {
+                if (!types.test(Set.of(table.type().declaredName()))) {
                     continue;
                 }
                 if (direction != Direction.INCOMING

@@ -40,8 +40,9 @@ final class RandomGraph {
             }
             edge Knows: Person -> Person { rid: I64  since: I64?  weight: F64? }
             edge Lives: Person -> City { rid: I64  weight: F64? }
-            edge Rates: Person -> Item @multi { rid: I64  since: I64? }
-            edge Near: City -> City @multi { rid: I64  since: I64? }
+            edge Rates: Person -> Rated @multi { rid: I64  since: I64? }
+            edge Near: City -> City | Item @multi { rid: I64  since: I64? }
+            edge Near: Item -> City @multi { rid: I64  since: I64? }
             edge Part: Item -> Item { @key(rid)  rid: I64  weight: F64? }
             """;
 
@@ -88,6 +89,18 @@ final class RandomGraph {
                     "Person", new LinkedHashSet<>(List.of("Person", "Named", "Rated")),
                     "City", new LinkedHashSet<>(List.of("City", "Named")),
                     "Item", new LinkedHashSet<>(List.of("Item", "Rated")));
+    private static final Map<String, List<List<String>>> ENDS =
+            Map.of(
+                    "Knows", List.of(List.of("Person", "Person")),
+                    "Lives", List.of(List.of("Person", "City")),
+                    "Rates", List.of(List.of("Person", "Item"), List.of("Person", "Person")),
+                    "Near",
+                            List.of(
+                                    List.of("City", "City"),
+                                    List.of("City", "Item"),
+                                    List.of("Item", "City")),
+                    "Part", List.of(List.of("Item", "Item")));
+
     private static final List<String> NAMES = List.of("a", "b", "c", "B", "ab", "é");
 
     private final RandomChoices choices;
@@ -127,13 +140,9 @@ final class RandomGraph {
     }
 
     private void connect(String type, Set<List<Object>> pairs) {
-        String from = type.equals("Near") ? "City" : type.equals("Part") ? "Item" : "Person";
-        String to =
-                switch (type) {
-                    case "Knows" -> "Person";
-                    case "Rates", "Part" -> "Item";
-                    default -> "City";
-                };
+        List<String> ends = choices.of(ENDS.get(type));
+        String from = ends.getFirst();
+        String to = ends.getLast();
         List<Integer> sources = ofType(from);
         List<Integer> targets = ofType(to);
         if (sources.isEmpty() || targets.isEmpty()) {
@@ -222,7 +231,7 @@ final class RandomGraph {
         return new Row.EdgeRow(
                 new SourceLocation("test", 1),
                 operation,
-                type,
+                nodes.get(source).type() + ":" + type + ":" + nodes.get(target).type(),
                 Optional.empty(),
                 key(source),
                 key(target),

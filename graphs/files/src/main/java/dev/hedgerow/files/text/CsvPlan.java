@@ -40,8 +40,8 @@ final class CsvPlan {
         this.id = Optional.ofNullable(resolved.get(CsvLayout.ID)).map(List::getFirst);
         this.properties = new LinkedHashMap<>();
         resolved.forEach((target, columns) -> {
-            if (!isSpecial(mapping, target)) {
-                properties.put(target, columns.getFirst());
+            if (!mapping.isSpecial(target)) {
+                properties.put(mapping.property(target), columns.getFirst());
             }
         });
         for (int i = 0; i < header.size(); i++) {
@@ -119,7 +119,11 @@ final class CsvPlan {
             Set<Integer> taken) {
         for (int i = 0; i < names.size(); i++) {
             boolean own = !taken.contains(i) && !names.get(i).isEmpty() && !isRepeated(names, i);
-            if (own && resolved.putIfAbsent(names.get(i), List.of(i)) != null) {
+            // the ends have their columns by now, so another column called from or to is a property
+            String name = names.get(i);
+            String target =
+                    name.equals(CsvLayout.ID) ? name : CsvLayout.target(mapping.shape(), name);
+            if (own && resolved.putIfAbsent(target, List.of(i)) != null) {
                 var problem = "two columns go to '" + names.get(i) + "'";
                 var fix = "leave one out with _=" + names.get(i);
                 return new Refused(new Violation(sourceLocation.toString(), problem, fix));
@@ -156,16 +160,10 @@ final class CsvPlan {
      */
     private static List<String> columns(
             CsvLayout mapping, String target, String columns, List<String> names) {
-        boolean isKey = isSpecial(mapping, target) && !target.equals(CsvLayout.ID);
+        boolean isKey = mapping.isSpecial(target) && !target.equals(CsvLayout.ID);
         return isKey && !names.contains(columns)
                 ? Arrays.asList(columns.split("\\+", -1))
                 : List.of(columns);
-    }
-
-    private static boolean isSpecial(CsvLayout mapping, String target) {
-        return target.equals(CsvLayout.ID)
-                || (mapping.shape() == CsvLayout.Shape.EDGE
-                        && (target.equals(CsvLayout.FROM) || target.equals(CsvLayout.TO)));
     }
 
     /** The row of a record. */

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.util.Base64;
@@ -56,8 +57,8 @@ public final class ChangePage {
      *
      * @param type the name of the row's type
      */
-    public void add(Ref ref, Change.Kind kind, String type, Supplier<Change> change) {
-        if (selection.type().filter(wanted -> !wanted.equals(type)).isPresent()
+    public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
+        if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
                 || selection.kind().filter(wanted -> wanted != kind).isPresent()) {
             return;
         }
@@ -80,6 +81,14 @@ public final class ChangePage {
             bytes -= freed;
             end = last.getKey();
         }
+    }
+
+    /** A declared name selects all pairs of an edge type, unless a node type has that name. */
+    private static boolean isOf(Ref ref, Schema schema, String name) {
+        return schema.node(name)
+                .map(node -> node.number() == ref.type())
+                .orElseGet(() ->
+                        schema.edges(name).stream().anyMatch(edge -> edge.number() == ref.type()));
     }
 
     private static Key position(Ref ref) {

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,10 +159,12 @@ public final class ValueOrigins implements AutoCloseable {
         if (rows.schema().find(ref.type()).isEmpty()) {
             return Optional.empty();
         }
-        String type = rows.typeName(ref);
+        EntityType type = rows.of(ref).type();
         List<Commit> log = History.log(then, Optional.empty(), SEARCHED_MAX);
         for (Commit commit : log) {
-            if (commit.counts().of(type).deleted() > 0) {
+            // a commit from before an edge type got more ends counts it by its declared name
+            if (commit.counts().of(type.name()).deleted() > 0
+                    || commit.counts().of(type.declaredName()).deleted() > 0) {
                 Optional<Version> before = read(state.before(commit.id()), ref);
                 if (before.isEmpty()) {
                     return Optional.empty();

@@ -39,7 +39,7 @@ public final class ListedChanges implements BulkLoadSink {
     @Override
     public void changed(Change.Kind kind, LoadedRow row) {
         Ref ref = row.ref();
-        page.add(ref, kind, rowMapper.typeName(ref), () -> change(kind, row, ref));
+        page.add(ref, kind, rowMapper.schema(), () -> change(kind, row, ref));
     }
 
     private Change change(Change.Kind kind, LoadedRow row, Ref ref) {

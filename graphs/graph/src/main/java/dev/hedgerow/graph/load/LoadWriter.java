@@ -44,6 +44,7 @@ final class LoadWriter implements AutoCloseable {
     private final LoadViolations violations;
     private final LoadedNodes nodes;
     private final BulkUniqueCheck uniques;
+    private final BulkCardinalityCheck degrees;
     private final IndexedRowWriter puts;
     private final ExternalSorter incoming;
     private final LoadedTypes types;
@@ -72,6 +73,7 @@ final class LoadWriter implements AutoCloseable {
         this.violations = violations;
         nodes = new LoadedNodes(limits.folder());
         uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations::add);
+        degrees = new BulkCardinalityCheck(branchOverlay, rowMapper, limits, violations::add);
         puts = new IndexedRowWriter(target, branchOverlay, uniques);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
         types = LoadedTypes.of(branchOverlay, rowMapper);
@@ -100,6 +102,7 @@ final class LoadWriter implements AutoCloseable {
             outdated = loaded.outdated();
         }
         incoming();
+        degrees.check(nodes);
         uniques.write(target);
         target.finish();
     }
@@ -184,14 +187,8 @@ final class LoadWriter implements AutoCloseable {
 
     /** Writes all edges of a type, ordered by source. */
     private void outgoing(LoadedType type, LoadedRows loaded) {
-        var check =
-                new EndpointCheck(
-                        branchOverlay,
-                        rowMapper,
-                        (EdgeType) type.type(),
-                        true,
-                        nodes,
-                        violations::add);
+        var edgeType = (EdgeType) type.type();
+        var check = new EndpointCheck(branchOverlay, edgeType.from(), nodes);
         LoadedRow next = loaded.peek(type);
         while (next != null) {
             LoadedRow first = next;
@@ -216,10 +213,9 @@ final class LoadWriter implements AutoCloseable {
                 next = loaded.peek(type);
             }
             if (exists) {
-                check.counted(from, fresh, deleted, first.place());
+                degrees.add(edgeType, true, from, fresh, deleted, first.place());
             }
         }
-        check.finish();
     }
 
     private void missing(EdgeRef edge, boolean source, String place) {
@@ -234,14 +230,8 @@ final class LoadWriter implements AutoCloseable {
         Key prefix = branchOverlay.space().incomingPrefix();
         EdgeByTarget next = EdgeByTarget.read(sorted);
         for (LoadedType type : types.edges()) {
-            var check =
-                    new EndpointCheck(
-                            branchOverlay,
-                            rowMapper,
-                            (EdgeType) type.type(),
-                            false,
-                            nodes,
-                            violations::add);
+            var edgeType = (EdgeType) type.type();
+            var check = new EndpointCheck(branchOverlay, edgeType.to(), nodes);
             while (next != null && next.isOf(type)) {
                 EdgeByTarget first = next;
                 byte[] to = first.to(type);
@@ -267,10 +257,9 @@ final class LoadWriter implements AutoCloseable {
                     next = EdgeByTarget.read(sorted);
                 }
                 if (exists) {
-                    check.counted(to, fresh, deleted, first.place());
+                    degrees.add(edgeType, false, to, fresh, deleted, first.place());
                 }
             }
-            check.finish();
         }
     }
 
@@ -328,6 +317,7 @@ final class LoadWriter implements AutoCloseable {
     public void close() {
         nodes.close();
         uniques.close();
+        degrees.close();
         incoming.close();
     }
 }

@@ -47,10 +47,6 @@ public final class LoadedNodes implements AutoCloseable {
             return new String(value, 1, value.length - 1, StandardCharsets.UTF_8);
         }
 
-        boolean isEnd() {
-            return key.length == 1 && key[0] == END.key()[0];
-        }
-
         boolean isBefore(byte[] other) {
             return Arrays.compareUnsigned(key, other) < 0;
         }

@@ -55,9 +55,9 @@ public final class Differences {
                         History.refuseTooMany(touched);
                         change(ref, side(from, before, ref), side(to, after, ref))
                                 .ifPresent(change -> {
-                                    String type = change.key().type();
-                                    tally.add(type, change.kind());
-                                    page.add(ref, change.kind(), type, () -> change);
+                                    tally.add(change.key().type(), change.kind());
+                                    RowMapper rows = namer(ref, before, after);
+                                    page.add(ref, change.kind(), rows.schema(), () -> change);
                                 });
                         return true;
                     };
@@ -90,6 +90,14 @@ public final class Differences {
                 entry.map(found -> rowMapper.values(ref, found.value())).orElse(null));
     }
 
+    /**
+     * The second view's names if it has the type, so that a renamed type has one name in the
+     * result.
+     */
+    private static RowMapper namer(Ref ref, RowMapper before, RowMapper after) {
+        return after.schema().find(ref.type()).isPresent() ? after : before;
+    }
+
     private static Optional<Change> change(Ref ref, Side before, Side after) {
         if (Objects.equals(before.values(), after.values())) {
             return Optional.empty();
@@ -98,7 +106,8 @@ public final class Differences {
                 before.entry().isEmpty()
                         ? Change.Kind.INSERTED
                         : after.entry().isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED;
-        RowMapper rowMapper = after.entry().isPresent() ? after.rows() : before.rows();
+
+        RowMapper rowMapper = namer(ref, before.rows(), after.rows());
         return Optional.of(
                 switch (ref) {
                     case NodeRef node ->

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.BulkCardinalityCheck;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.BulkUniqueCheck;
 import dev.hedgerow.graph.load.EndpointCheck;
@@ -49,6 +50,7 @@ final class MergeWriter implements AutoCloseable {
     private final ExternalSorter missing;
     private final ExternalSorter corrections;
     private final BulkUniqueCheck uniques;
+    private final BulkCardinalityCheck degrees;
     private final IndexedRowWriter puts;
     private long written;
 
@@ -76,6 +78,7 @@ final class MergeWriter implements AutoCloseable {
         missing = new ExternalSorter(limits.folder(), limits.partBytes());
         corrections = new ExternalSorter(limits.folder(), limits.partBytes());
         uniques = new BulkUniqueCheck(sides.ours(), sides.rows(), limits, violations);
+        degrees = new BulkCardinalityCheck(sides.ours(), sides.rows(), limits, violations);
         puts = new IndexedRowWriter(target, sides.ours(), uniques);
     }
 
@@ -95,6 +98,7 @@ final class MergeWriter implements AutoCloseable {
         for (LoadedType type : types.edges()) {
             new ByTarget(type, corrected).write();
         }
+        degrees.check(nodes);
         uniques.write(target);
         target.finish();
     }
@@ -133,7 +137,7 @@ final class MergeWriter implements AutoCloseable {
 
     /** New edges are checked by target first, because an edge without its target is refused. */
     private void findMissingTargets(LoadedType type) {
-        EndpointCheck check = ends(type, false, _ -> {});
+        EndpointCheck check = ends(type, false);
         Iterator<KeyedBytes> decided = decisions.byTarget(type);
         while (decided.hasNext()) {
             KeyedBytes next = decided.next();
@@ -144,9 +148,18 @@ final class MergeWriter implements AutoCloseable {
         }
     }
 
-    private EndpointCheck ends(LoadedType type, boolean outgoing, Consumer<Violation> problems) {
-        return new EndpointCheck(
-                sides.ours(), sides.rows(), (EdgeType) type.type(), outgoing, nodes, problems);
+    private EndpointCheck ends(LoadedType type, boolean outgoing) {
+        return new EndpointCheck(sides.ours(), ((EdgeType) type.type()).end(outgoing), nodes);
+    }
+
+    private void count(LoadedType type, boolean outgoing, byte[] node, Tally tally) {
+        degrees.add(
+                (EdgeType) type.type(),
+                outgoing,
+                node,
+                tally.fresh,
+                tally.deleted,
+                LoadedRow.MERGE_PLACE);
     }
 
     /** The key of the node at the position. */
@@ -157,12 +170,12 @@ final class MergeWriter implements AutoCloseable {
     /** The number of inserted and deleted edges of one end. */
     private static final class Tally {
         private long fresh;
-        private long deletedNodeConflicts;
+        private long deleted;
 
         void add(Change.Kind kind) {
             switch (kind) {
                 case INSERTED -> fresh++;
-                case DELETED -> deletedNodeConflicts++;
+                case DELETED -> deleted++;
                 case UPDATED -> {}
             }
         }
@@ -181,7 +194,7 @@ final class MergeWriter implements AutoCloseable {
             this.removed = removed;
             this.lost = lost;
             decided = new PeekingCursor(decisions.of(type));
-            check = ends(type, true, violations);
+            check = ends(type, true);
         }
 
         void write() {
@@ -196,11 +209,9 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(
-                            from, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
+                    count(type, true, from, tally);
                 }
             }
-            check.finish();
         }
 
         private @Nullable LoadedRow peek() {
@@ -288,7 +299,7 @@ final class MergeWriter implements AutoCloseable {
             this.type = type;
             this.corrected = corrected;
             decided = new PeekingCursor(decisions.byTarget(type));
-            check = ends(type, false, violations);
+            check = ends(type, false);
         }
 
         void write() {
@@ -304,11 +315,9 @@ final class MergeWriter implements AutoCloseable {
                     next = peek();
                 }
                 if (exists) {
-                    check.counted(
-                            to, tally.fresh, tally.deletedNodeConflicts, LoadedRow.MERGE_PLACE);
+                    count(type, false, to, tally);
                 }
             }
-            check.finish();
         }
 
         private byte @Nullable [] peek() {
@@ -350,6 +359,7 @@ final class MergeWriter implements AutoCloseable {
     public void close() {
         try (nodes;
                 missing;
+                degrees;
                 corrections) {
             uniques.close();
         }

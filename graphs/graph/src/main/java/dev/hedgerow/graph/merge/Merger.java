@@ -111,7 +111,11 @@ public final class Merger {
             if (entry.isChanged()) {
                 String type = attempt.rowMapper.typeName(entry.ref());
                 tally.add(type, entry.kind());
-                changes.add(entry.ref(), entry.kind(), type, () -> attempt.rowMapper.change(entry));
+                changes.add(
+                        entry.ref(),
+                        entry.kind(),
+                        attempt.rowMapper.schema(),
+                        () -> attempt.rowMapper.change(entry));
             }
         }
         return new MergePreview(

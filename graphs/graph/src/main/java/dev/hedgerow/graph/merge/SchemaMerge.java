@@ -18,6 +18,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
@@ -128,6 +129,7 @@ final class SchemaMerge {
         try {
             Schema merged = merge.merged(version);
             checkStored(merged);
+            checkDeclarations(merged);
             known.forEach(
                     each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
             before.forEach(
@@ -183,6 +185,28 @@ final class SchemaMerge {
         }
     }
 
+    /**
+     * Checks that the pairs of each declaration still agree with its text. They do not if one side
+     * added an end and the other changed the declaration, or used the interface in a new one.
+     */
+    private static void checkDeclarations(Schema merged) {
+        boolean agree;
+        try {
+            agree =
+                    Schemas.evolve(merged, Schemas.parse("merged schema", Schemas.print(merged)))
+                                    instanceof SchemaPlan.Ready(_, List<SchemaStep> steps)
+                            && steps.stream()
+                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance);
+        } catch (HedgerowException _) {
+            agree = false;
+        }
+        if (!agree) {
+            throw new BothChanged(
+                    "changed an edge type with several ends",
+                    "apply one schema to both, first to the branch that added an end");
+        }
+    }
+
     /** Both sides changed the same part of the schema in different ways. */
     private static final class BothChanged extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -206,7 +230,7 @@ final class SchemaMerge {
         }
         var names = new ArrayList<String>();
         nodes.values().forEach(type -> names.add(type.name()));
-        edges.forEach(type -> names.add(type.name()));
+        edges.forEach(type -> names.add(type.qualifiedName()));
         refuseTwice(names, "");
         return new Schema(
                 version,
@@ -254,7 +278,8 @@ final class SchemaMerge {
         var old = (EdgeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
         return new EdgeType(
                 number,
-                pick(old.name(), a.name(), b.name(), a.name()),
+                a.name(),
+                pick(old.declaration(), a.declaration(), b.declaration(), a.name()),
                 Objects.requireNonNull(nodes.get(a.from().number())),
                 Objects.requireNonNull(nodes.get(a.to().number())),
                 pick(old.rules(), a.rules(), b.rules(), a.name()),

@@ -55,8 +55,17 @@ public final class Constraints {
         }
     }
 
-    /** One end of the edges of one type, whose number may have changed. */
+    /**
+     * One end of some edges, whose number may have changed.
+     *
+     * @param type the first of the types that are counted together
+     */
     private record End(int type, Tuple node, boolean outgoing) {}
+
+    private End end(EdgeType type, Tuple node, boolean outgoing) {
+        int first = rowMapper.schema().countedTogether(type, outgoing).getFirst().number();
+        return new End(first, node, outgoing);
+    }
 
     private void cardinality() {
         var touched = new LinkedHashMap<End, String>();
@@ -75,20 +84,20 @@ public final class Constraints {
     private void touch(Map<End, String> touched, EdgeRef edge, String place) {
         EdgeType type = rowMapper.schema().edge(edge.type());
         if (type.outgoing().isLimited()) {
-            touched.putIfAbsent(new End(edge.type(), edge.from(), true), place);
+            touched.putIfAbsent(end(type, edge.from(), true), place);
         }
         if (type.incoming().isLimited()) {
-            touched.putIfAbsent(new End(edge.type(), edge.to(), false), place);
+            touched.putIfAbsent(end(type, edge.to(), false), place);
         }
     }
 
     private void touch(Map<End, String> touched, NodeRef node, String place) {
         for (EdgeType type : rowMapper.schema().edges()) {
             if (type.outgoing().min() > 0 && type.from().number() == node.type()) {
-                touched.putIfAbsent(new End(type.number(), node.key(), true), place);
+                touched.putIfAbsent(end(type, node.key(), true), place);
             }
             if (type.incoming().min() > 0 && type.to().number() == node.type()) {
-                touched.putIfAbsent(new End(type.number(), node.key(), false), place);
+                touched.putIfAbsent(end(type, node.key(), false), place);
             }
         }
     }
@@ -99,12 +108,17 @@ public final class Constraints {
         if (!reader.exists(node)) {
             return;
         }
-        Cardinality allowed = end.outgoing() ? type.outgoing() : type.incoming();
+        Cardinality allowed = type.cardinality(end.outgoing());
         int enough = allowed.isBounded() ? allowed.max() + 1 : allowed.min();
-        int count =
-                end.outgoing()
-                        ? reader.outgoing(end.type(), end.node(), enough)
-                        : reader.incoming(end.type(), end.node(), enough);
+        int count = 0;
+        for (EdgeType pair : rowMapper.schema().countedTogether(type, end.outgoing())) {
+            if (count < enough) {
+                count +=
+                        end.outgoing()
+                                ? reader.outgoing(pair.number(), end.node(), enough - count)
+                                : reader.incoming(pair.number(), end.node(), enough - count);
+            }
+        }
         boolean over = allowed.isBounded() && count > allowed.max();
         if (over || count < allowed.min()) {
             violations.add(miscounted(place, rowMapper.key(node), type, end.outgoing(), count));
@@ -114,7 +128,7 @@ public final class Constraints {
     /** Reports a node with too many or too few edges of a type. */
     public static Violation miscounted(
             String place, EntityKey.NodeKey node, EdgeType type, boolean outgoing, long count) {
-        Cardinality allowed = outgoing ? type.outgoing() : type.incoming();
+        Cardinality allowed = type.cardinality(outgoing);
         boolean over = count > allowed.max();
         return new Violation(
                 place,
@@ -124,7 +138,7 @@ public final class Constraints {
                                 over ? "at least " : "",
                                 count,
                                 outgoing ? "outgoing" : "incoming",
-                                type.name(),
+                                type.declaredName(),
                                 allowed),
                 over ? "remove an edge in the same request" : "add edges in the same request");
     }

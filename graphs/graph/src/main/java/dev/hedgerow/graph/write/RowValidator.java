@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the rows of a request against a schema and collects all problems. */
@@ -39,6 +40,7 @@ public final class RowValidator {
     private static final int KEYS = 3;
 
     private static final int ID_MAX = 255;
+    private static final int PAIRS_LISTED = 6;
 
     private final RowMapper rowMapper;
     private final Ids ids;
@@ -108,10 +110,15 @@ public final class RowValidator {
 
     private void unknown(String kind, Row row, String type) {
         boolean node = kind.equals("node");
-        boolean other =
-                node
-                        ? rowMapper.schema().edge(type).isPresent()
-                        : rowMapper.schema().node(type).isPresent();
+        List<EdgeType> pairs = rowMapper.schema().edges(type);
+        if (!node && pairs.size() > 1) {
+            violations.add(
+                    row.place().toString(),
+                    "'%s' connects several pairs of node types".formatted(type),
+                    "name the pair: " + listed(pairs));
+            return;
+        }
+        boolean other = node ? !pairs.isEmpty() : rowMapper.schema().node(type).isPresent();
         violations.add(
                 row.place().toString(),
                 other
@@ -120,6 +127,14 @@ public final class RowValidator {
                 other
                         ? "write the row in the other form"
                         : SpellingSuggester.fix(type, names(node)));
+    }
+
+    private static String listed(List<EdgeType> pairs) {
+        return pairs.stream()
+                        .limit(PAIRS_LISTED)
+                        .map(EdgeType::name)
+                        .collect(Collectors.joining(", "))
+                + (pairs.size() > PAIRS_LISTED ? ", …" : "");
     }
 
     private List<String> names(boolean nodes) {

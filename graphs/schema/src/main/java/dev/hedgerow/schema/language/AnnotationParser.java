@@ -75,7 +75,7 @@ final class AnnotationParser {
                     default -> new Argument.Word(at);
                 };
             }
-            case TYPE, WORD -> new Argument.Word(tokenStream.next());
+            case TYPE, QUOTED, WORD -> new Argument.Word(tokenStream.next());
             case NUMBER -> number(at);
             case SYMBOL -> symbol(at);
             case END -> throw tokenStream.fail("expected an argument, found " + at, "");

@@ -8,7 +8,7 @@ import java.util.List;
  * Splits the text of a schema into tokens. It reports invalid characters and continues after them.
  */
 final class Lexer {
-    private static final String SYMBOLS = "{}()[],:=?@";
+    private static final String SYMBOLS = "{}()[],:=?@|";
     private static final int HEX = 16;
     private static final int ASCII_MAX = 127;
 
@@ -61,6 +61,8 @@ final class Lexer {
         int start = at;
         if (c == '"') {
             text();
+        } else if (c == '`') {
+            quoted();
         } else if (text.startsWith("->", at) || text.startsWith("..", at)) {
             at += 2;
             add(Kind.SYMBOL, text.substring(start, at), start);
@@ -174,7 +176,31 @@ final class Lexer {
         add(Kind.TEXT, meaning.toString(), start);
     }
 
-    private static boolean isHalf(int codePoint) {
+    /** Reads a name in backticks. As in Cypher, two backticks in it stand for one. */
+    private void quoted() {
+        int start = at++;
+        var name = new StringBuilder();
+        while (peek(0) != '`' || peek(1) == '`') {
+            if (at >= text.length() || peek(0) == '\n') {
+                problems.report(line, column(start), "unterminated name", "add a backtick");
+                add(Kind.QUOTED, name.toString(), start);
+                return;
+            }
+            name.append(peek(0));
+            at += peek(0) == '`' ? 2 : 1;
+        }
+        at++;
+        add(Kind.QUOTED, name.toString(), start);
+    }
+
+    /** Whether the text is read as one name without hyphens, here and in Cypher. */
+    static boolean isPlainName(String name) {
+        return !name.isEmpty()
+                && !Character.isDigit(name.charAt(0))
+                && name.chars().allMatch(c -> isWord((char) c));
+    }
+
+    static boolean isHalf(int codePoint) {
         return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
     }
 

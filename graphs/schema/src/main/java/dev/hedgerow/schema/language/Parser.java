@@ -94,14 +94,14 @@ final class Parser {
 
     private EdgeSyntax edge(Token name) {
         var header = new ArrayList<Mark>();
-        Token from = null;
-        Token to = null;
+        List<Token> from = List.of();
+        List<Token> to = List.of();
         Body body = Body.EMPTY;
         try {
             tokenStream.expect(":", "and the source node type after " + name);
-            from = tokenStream.type("the source node type");
-            tokenStream.expect("->", "after " + from);
-            to = tokenStream.type("the node type its edges enter");
+            from = alternatives("the source node type");
+            tokenStream.expect("->", "after " + from.getLast());
+            to = alternatives("the node type its edges enter");
             header.addAll(marks.marks());
             if (tokenStream.peek().is("{")) {
                 body = body(name);
@@ -110,6 +110,14 @@ final class Parser {
             tokenStream.skipToDeclaration();
         }
         return new EdgeSyntax(name, from, to, header, body);
+    }
+
+    private List<Token> alternatives(String what) {
+        var names = new ArrayList<Token>();
+        do {
+            names.add(tokenStream.type(what));
+        } while (tokenStream.accept("|"));
+        return names;
     }
 
     private Body body(Token owner) {

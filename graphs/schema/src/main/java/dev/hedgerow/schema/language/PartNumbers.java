@@ -55,6 +55,7 @@ final class PartNumbers {
         return new EdgeType(
                 number,
                 type.name(),
+                type.declaration(),
                 nodes.getOrDefault(type.from().name(), type.from()),
                 nodes.getOrDefault(type.to().name(), type.to()),
                 type.rules(),

@@ -14,8 +14,11 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.value.JsonEncoder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Prints schemas in a canonical form: interfaces, node types, edge types. Node types list all
@@ -32,15 +35,61 @@ public final class Printer {
     /** See {@link dev.hedgerow.schema.Schemas#print}. */
     public static String print(Schema schema) {
         var printer = new Printer();
-        schema.interfaces().forEach(printer::interfaceType);
-        schema.nodes().forEach(printer::node);
-        schema.edges().forEach(printer::edge);
+        printer.nodes(schema);
+        schema.declarations().forEach(pairs -> printer.edge(pairs.getFirst(), ends(pairs)));
         return printer.out.toString();
+    }
+
+    /** The schema with one declaration for each pair of ends, in the order of its edge types. */
+    static String printPairs(Schema schema) {
+        var printer = new Printer();
+        printer.nodes(schema);
+        for (EdgeType type : schema.edges()) {
+            printer.edge(type, typeName(type.from().name()) + " -> " + typeName(type.to().name()));
+        }
+        return printer.out.toString();
+    }
+
+    /** The name of a property, in backticks if it needs them. */
+    public static String name(String name) {
+        return Lexer.isPlainName(name) && !Names.LITERALS.contains(name) ? name : inBackticks(name);
+    }
+
+    /** The name of a type or interface, in backticks if it needs them. */
+    public static String typeName(String name) {
+        return TokenStream.DECLARATIONS.contains(name) ? inBackticks(name) : name(name);
+    }
+
+    private static String inBackticks(String name) {
+        return "`" + name.replace("`", "``") + "`";
+    }
+
+    /** The ends of a declaration: {@code Person -> Post | Comment}. */
+    static String ends(List<EdgeType> pairs) {
+        EdgeType.Declaration declaration = pairs.getFirst().declaration();
+        return end(declaration.sourceInterfaces(), pairs.stream().map(EdgeType::from))
+                + " -> "
+                + end(declaration.targetInterfaces(), pairs.stream().map(EdgeType::to));
+    }
+
+    private static String end(List<String> interfaces, Stream<NodeType> types) {
+        Stream<String> others =
+                types.filter(type -> Collections.disjoint(type.interfaces(), interfaces))
+                        .map(NodeType::name);
+        return Stream.concat(interfaces.stream(), others)
+                .distinct()
+                .map(Printer::typeName)
+                .collect(Collectors.joining(" | "));
+    }
+
+    private void nodes(Schema schema) {
+        schema.interfaces().forEach(this::interfaceType);
+        schema.nodes().forEach(this::node);
     }
 
     private void interfaceType(InterfaceType type) {
         begin();
-        out.append("interface ").append(type.name());
+        out.append("interface ").append(typeName(type.name()));
         annotations(type.annotations());
         out.append(" {\n");
         for (Property property : type.properties()) {
@@ -52,9 +101,13 @@ public final class Printer {
 
     private void node(NodeType type) {
         begin();
-        out.append("node ").append(type.name());
+        out.append("node ").append(typeName(type.name()));
         if (!type.interfaces().isEmpty()) {
-            out.append(" implements ").append(String.join(", ", type.interfaces()));
+            out.append(" implements ")
+                    .append(
+                            String.join(
+                                    ", ",
+                                    type.interfaces().stream().map(Printer::typeName).toList()));
         }
         annotations(type.annotations());
         out.append(" {\n");
@@ -62,10 +115,9 @@ public final class Printer {
         out.append("}\n");
     }
 
-    private void edge(EdgeType type) {
+    private void edge(EdgeType type, String ends) {
         begin();
-        out.append("edge ").append(type.name()).append(": ");
-        out.append(type.from().name()).append(" -> ").append(type.to().name());
+        out.append("edge ").append(typeName(type.declaredName())).append(": ").append(ends);
         if (type.isMulti()) {
             out.append(" @multi");
         }
@@ -106,7 +158,8 @@ public final class Printer {
         }
         if (type.key().size() > 1) {
             out.append("    @key(");
-            out.append(String.join(", ", type.key().stream().map(Property::name).toList()));
+            out.append(
+                    String.join(", ", type.key().stream().map(key -> name(key.name())).toList()));
             out.append(")\n");
         }
         shape.constraints().forEach(constraint -> rule(shape, constraint));
@@ -160,11 +213,13 @@ public final class Printer {
                 }
             }
             case Constraint.Range range ->
-                    line("range", shape.property(range.property()).name() + ", " + range.bounds());
+                    line(
+                            "range",
+                            name(shape.property(range.property()).name()) + ", " + range.bounds());
             case Constraint.Check check ->
                     line(
                             "check",
-                            shape.property(check.property()).name()
+                            name(shape.property(check.property()).name())
                                     + ", "
                                     + quoted(check.pattern().toString()));
         }
@@ -172,7 +227,7 @@ public final class Printer {
 
     private static String names(RowDefinition shape, Columns columns) {
         List<String> names = new ArrayList<>();
-        shape.properties(columns).forEach(property -> names.add(property.name()));
+        shape.properties(columns).forEach(property -> names.add(name(property.name())));
         if (columns.source()) {
             names.add("@src");
         }

@@ -83,7 +83,7 @@ final class RowDefinitionCompiler {
             problems.report(owner, "a type has at most %d properties".formatted(PROPERTIES_MAX));
         }
         return properties.stream()
-                .filter(property -> names.property(property.name(), edge))
+                .filter(property -> names.property(property.name()))
                 .limit(PROPERTIES_MAX)
                 .toList();
     }

@@ -17,15 +17,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schemas as stored: their printed text, and the numbers in the order of the text.
+ * Schemas as stored: their printed text, and the numbers in the order of the text. The text
+ * declares each pair of ends separately, because pairs can list the same rules in different orders.
  *
  * <pre>
  * (1, version, next type number, text, node types ..., edge types ...)
  * type: (number, next property number, next constraint number,
  *        (numbers of properties), (numbers of constraints), (property, filler, ...))
+ * edge type: the same, then (declaration id, (source interfaces), (target interfaces))
  * </pre>
  */
 public final class SchemaCodec {
@@ -42,10 +45,29 @@ public final class SchemaCodec {
         elements.add(FORMAT);
         elements.add(schema.version());
         elements.add(schema.nextNumber());
-        elements.add(Printer.print(schema));
+        elements.add(Printer.printPairs(schema));
         schema.nodes().forEach(type -> elements.add(numbers(type)));
-        schema.edges().forEach(type -> elements.add(numbers(type)));
+        for (EdgeType type : schema.edges()) {
+            elements.add(numbers(type));
+            elements.add(encode(type.declaration()));
+        }
         return Tuple.ofAll(elements);
+    }
+
+    private static Tuple encode(EdgeType.Declaration declaration) {
+        return Tuple.of(
+                declaration.id(),
+                Tuple.ofAll(declaration.sourceInterfaces()),
+                Tuple.ofAll(declaration.targetInterfaces()));
+    }
+
+    private static EdgeType.Declaration declaration(String name, Tuple stored) {
+        return new EdgeType.Declaration(
+                name, (int) stored.number(0), strings(stored.tuple(1)), strings(stored.tuple(2)));
+    }
+
+    private static List<String> strings(Tuple stored) {
+        return IntStream.range(0, stored.size()).mapToObj(stored::string).toList();
     }
 
     private static Tuple numbers(EntityType type) {
@@ -104,9 +126,14 @@ public final class SchemaCodec {
         var edges = new ArrayList<EdgeType>();
         for (EdgeType type : text.edges()) {
             Tuple numbers = stored.tuple(at++);
+            EdgeType declared =
+                    type.with(type.name(), declaration(type.declaredName(), stored.tuple(at++)));
             edges.add(
                     PartNumbers.with(
-                            type, (int) numbers.number(0), shape(type.shape(), numbers), nodes));
+                            declared,
+                            (int) numbers.number(0),
+                            shape(type.shape(), numbers),
+                            nodes));
         }
         return new Schema(
                 (int) stored.number(1),

@@ -3,6 +3,7 @@ package dev.hedgerow.schema.language;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Annotation;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
@@ -19,11 +20,15 @@ import dev.hedgerow.schema.language.Syntax.NodeSyntax;
 import dev.hedgerow.schema.language.Syntax.PropertySyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the text of a schema. Its parts get numbers from 1. */
@@ -37,6 +42,10 @@ public final class SchemaCompiler {
     private final Map<String, InterfaceSyntax> interfaces = new LinkedHashMap<>();
     private final Map<String, NodeType> nodes = new LinkedHashMap<>();
     private final List<EdgeType> edges = new ArrayList<>();
+
+    /** The declaration of each pair of ends, by its qualified name. */
+    private final Map<String, Token> pairs = new HashMap<>();
+
     private int nextNumber = 1;
 
     private SchemaCompiler(Problems problems) {
@@ -79,7 +88,7 @@ public final class SchemaCompiler {
         List<Declaration> distinct =
                 declarations.stream()
                         .limit(TYPES_MAX)
-                        .filter(declaration -> names.type(declaration.name()))
+                        .filter(each -> each instanceof EdgeSyntax || names.type(each.name()))
                         .toList();
         var interfaceTypes = new ArrayList<InterfaceType>();
         for (Declaration declaration : distinct) {
@@ -96,9 +105,11 @@ public final class SchemaCompiler {
         }
         for (Declaration declaration : distinct) {
             if (declaration instanceof EdgeSyntax syntax) {
-                edge(syntax).ifPresent(edges::add);
+                names.checkType(syntax.name());
+                edge(syntax);
             }
         }
+        checkQualifiedNames(distinct);
         return new Schema(1, nextNumber, interfaceTypes, List.copyOf(nodes.values()), edges);
     }
 
@@ -141,7 +152,8 @@ public final class SchemaCompiler {
         return type;
     }
 
-    private Optional<EdgeType> edge(EdgeSyntax syntax) {
+    /** Adds an edge type for each pair of a source and a target. */
+    private void edge(EdgeSyntax syntax) {
         List<Annotation> annotations =
                 annotations(syntax.marks(), AnnotationRules.AnnotationPosition.EDGE).stream()
                         .filter(a -> !a.name().equals("multi"))
@@ -154,22 +166,94 @@ public final class SchemaCompiler {
                 shapes.compile(syntax.name(), true, syntax.body().properties(), rules);
         EdgeType.Rules limits =
                 CardinalityCompiler.compile(problems, syntax, !shape.key().isEmpty());
-        Optional<NodeType> from = end(syntax.from());
-        Optional<NodeType> to = end(syntax.to());
-        if (from.isEmpty() || to.isEmpty()) {
-            return Optional.empty();
+        Collection<NodeType> sources = end(syntax.from());
+        Collection<NodeType> targets = end(syntax.to());
+        Token name = syntax.name();
+        if (sources.isEmpty()
+                || targets.isEmpty()
+                || !fits(name, sources.size() * targets.size())) {
+            return;
         }
-        var type =
-                new EdgeType(
-                        nextNumber++,
-                        syntax.name().text(),
-                        from.get(),
-                        to.get(),
-                        limits,
-                        shape,
-                        annotations);
-        defaults(syntax.name(), type);
-        return Optional.of(type);
+        checkUnique(name, shape, sources.size() > 1, targets.size() > 1);
+        var declaration =
+                new EdgeType.Declaration(
+                        name.text(),
+                        nextNumber,
+                        interfaces(syntax.from()),
+                        interfaces(syntax.to()));
+        for (NodeType from : sources) {
+            for (NodeType to : targets) {
+                add(
+                        name,
+                        new EdgeType(
+                                nextNumber++,
+                                name.text(),
+                                declaration,
+                                from,
+                                to,
+                                limits,
+                                shape,
+                                annotations));
+            }
+        }
+        defaults(name, edges.getLast());
+    }
+
+    private boolean fits(Token name, int added) {
+        boolean fits = interfaces.size() + nodes.size() + edges.size() + added <= TYPES_MAX;
+        if (!fits) {
+            problems.report(
+                    name,
+                    "a schema has at most %,d types, and each pair of ends counts as one"
+                            .formatted(TYPES_MAX),
+                    "list only the ends that occur");
+        }
+        return fits;
+    }
+
+    private void add(Token name, EdgeType type) {
+        Token other = pairs.putIfAbsent(type.qualifiedName(), name);
+        if (other != null) {
+            problems.report(
+                    name,
+                    "%s from `%s` to `%s` is already declared in line %d"
+                            .formatted(name, type.from().name(), type.to().name(), other.line()),
+                    "remove one, or choose another name");
+        }
+        edges.add(type);
+    }
+
+    /**
+     * Unique values are indexed for each pair of ends, so a rule must not compare edges of two
+     * pairs.
+     */
+    private void checkUnique(Token name, RowDefinition shape, boolean sources, boolean targets) {
+        for (Constraint constraint : shape.constraints()) {
+            if (constraint instanceof Constraint.Unique(_, Constraint.Columns columns)
+                    && ((sources && !columns.source()) || (targets && !columns.target()))) {
+                problems.report(
+                        name,
+                        "@unique cannot compare edges of %s that connect different node types"
+                                .formatted(name),
+                        "add %s to it, or declare each pair of ends separately"
+                                .formatted(sources && !columns.source() ? "@src" : "@dst"));
+            }
+        }
+    }
+
+    /** A name in backticks can contain colons, and must not look like a pair of ends. */
+    private void checkQualifiedNames(List<Declaration> declarations) {
+        for (Declaration declaration : declarations) {
+            Token name = declaration.name();
+            Token other = pairs.get(name.text());
+            if (other != null) {
+                problems.report(
+                        name,
+                        "%s already names edges of %s in line %d"
+                                .formatted(name, other, other.line()),
+                        "choose another name");
+            }
+        }
     }
 
     /** Checks the defaults against the rules of their properties. */
@@ -190,21 +274,44 @@ public final class SchemaCompiler {
         }
     }
 
-    private Optional<NodeType> end(@Nullable Token name) {
-        if (name == null) {
-            return Optional.empty();
+    /** The node types of one end, in the order of the text. */
+    private Collection<NodeType> end(List<Token> names) {
+        var types = new LinkedHashMap<String, NodeType>();
+        var seen = new HashSet<String>();
+        for (Token name : names) {
+            NodeType type = nodes.get(name.text());
+            if (!seen.add(name.text())) {
+                problems.report(name, name + " occurs twice", "remove one");
+            } else if (type != null) {
+                types.put(type.name(), type);
+            } else if (interfaces.containsKey(name.text())) {
+                implementing(name).forEach(node -> types.put(node.name(), node));
+            } else {
+                var known =
+                        Stream.concat(nodes.keySet().stream(), interfaces.keySet().stream())
+                                .toList();
+                problems.report(
+                        name,
+                        "there is no node type " + name,
+                        SpellingSuggester.fix(name.text(), known));
+            }
         }
-        NodeType type = nodes.get(name.text());
-        if (type == null) {
-            boolean known = interfaces.containsKey(name.text());
-            problems.report(
-                    name,
-                    known
-                            ? name + " is an interface; edges go between node types"
-                            : "there is no node type " + name,
-                    known ? "" : SpellingSuggester.fix(name.text(), nodes.keySet()));
+        return types.values();
+    }
+
+    private List<NodeType> implementing(Token name) {
+        List<NodeType> types =
+                nodes.values().stream()
+                        .filter(node -> node.interfaces().contains(name.text()))
+                        .toList();
+        if (types.isEmpty()) {
+            problems.report(name, "no node type implements " + name, "add one, or remove this end");
         }
-        return Optional.ofNullable(type);
+        return types;
+    }
+
+    private List<String> interfaces(List<Token> end) {
+        return end.stream().map(Token::text).filter(interfaces::containsKey).toList();
     }
 
     private List<Annotation> annotations(

@@ -12,14 +12,15 @@ import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaPlan.Drops;
 import dev.hedgerow.schema.SchemaStep;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the migration from one schema to another, type by type. */
@@ -31,6 +32,7 @@ public final class SchemaDiff {
     private final Map<String, NodeType> nodes = new LinkedHashMap<>();
     private final List<EdgeType> edges = new ArrayList<>();
     private final Set<Integer> kept = new HashSet<>();
+    private final Map<Integer, Optional<EdgeType>> predecessors = new HashMap<>();
     private final boolean byNumber;
     private int nextNumber;
 
@@ -88,7 +90,7 @@ public final class SchemaDiff {
     }
 
     private void node(NodeType type) {
-        Optional<NodeType> before = before(type, current::node, wanted::node);
+        Optional<NodeType> before = before(type);
         if (before.isEmpty()) {
             Optional<EntityType> twin =
                     twin(
@@ -109,7 +111,7 @@ public final class SchemaDiff {
     }
 
     private void edge(EdgeType type) {
-        Optional<EdgeType> before = before(type, current::edge, wanted::edge);
+        Optional<EdgeType> before = before(type);
         if (before.isEmpty()) {
             EdgeType linked = PartNumbers.with(type, type.number(), type.shape(), nodes);
             Optional<EntityType> twin =
@@ -122,14 +124,15 @@ public final class SchemaDiff {
             EdgeType added =
                     PartNumbers.with(type, number(type, twin), twin.orElse(type).shape(), nodes);
             schemaDiffResult.step(new SchemaStep.AddType(added));
-            needs(added.outgoing(), added.from(), added);
-            needs(added.incoming(), added.to(), added);
+            needs(type, added, true);
+            needs(type, added, false);
             edges.add(added);
             return;
         }
         RowDefinition shape = common(before.get(), type);
         EdgeType after = PartNumbers.with(type, before.get().number(), shape, nodes);
-        rules(before.get(), after);
+        rules(before.get(), type, after);
+        declaration(before.get(), type);
         edges.add(after);
     }
 
@@ -141,8 +144,8 @@ public final class SchemaDiff {
         return versions.stream()
                 .flatMap(version ->
                         Stream.<EntityType>concat(
-                                version.node(type.name()).stream(),
-                                version.edge(type.name()).stream()))
+                                version.node(type.declaredName()).stream(),
+                                version.edges(type.declaredName()).stream()))
                 .filter(other -> current.find(other.number()).isEmpty() && sameKind.test(other))
                 .filter(other -> {
                     var differences = new SchemaDiffResult(Drops.REFUSED);
@@ -168,30 +171,53 @@ public final class SchemaDiff {
                 && one.to().number() == other.to().number();
     }
 
-    /** Reports a new edge type that requires edges, which existing nodes do not have. */
-    private void needs(Cardinality cardinality, NodeType end, EdgeType edge) {
-        if (cardinality.min() > 0 && current.find(end.number()).isPresent()) {
+    /**
+     * Reports a new edge type that requires edges, which existing nodes do not have. They have them
+     * if the new type only adds an end to a declaration.
+     */
+    private void needs(EdgeType requested, EdgeType added, boolean outgoing) {
+        NodeType end = added.end(outgoing);
+        if (added.cardinality(outgoing).min() > 0
+                && current.find(end.number()).isPresent()
+                && existing(wanted.countedTogether(requested, outgoing)).isEmpty()) {
             schemaDiffResult.refuse(
-                    edge.name(),
+                    added.name(),
                     "the nodes of %s would have too few edges of the new type"
                             .formatted(end.name()),
                     "begin with 0..");
         }
     }
 
-    private void rules(EdgeType before, EdgeType after) {
-        if (!haveSameEnds(before, after)) {
-            schemaDiffResult.refuse(
-                    after.name(), "its edges would connect other types", "add another type");
+    /** The numbers of those requested types that the current schema has. */
+    private Set<Integer> existing(List<EdgeType> requested) {
+        return numbers(requested.stream().flatMap(type -> before(type).stream()).toList());
+    }
+
+    private static Set<Integer> numbers(List<EdgeType> types) {
+        return types.stream().map(EdgeType::number).collect(Collectors.toSet());
+    }
+
+    private void declaration(EdgeType before, EdgeType requested) {
+        if (before.declaredName().equals(requested.declaredName())
+                && !before.name().equals(requested.name())) {
+            schemaDiffResult.step(new SchemaStep.ChangeRowName(before, requested.name()));
         }
+        EdgeType.Declaration old = before.declaration();
+        EdgeType.Declaration now = requested.declaration();
+        List<EdgeType> pairs = wanted.pairs(requested);
+        if (!old.sourceInterfaces().equals(now.sourceInterfaces())
+                || !old.targetInterfaces().equals(now.targetInterfaces())
+                || !numbers(current.pairs(before)).equals(existing(pairs))) {
+            schemaDiffResult.step(new SchemaStep.ChangeEnds(requested, Printer.ends(pairs)));
+        }
+    }
+
+    private void rules(EdgeType before, EdgeType requested, EdgeType after) {
         if (before.isMulti() != after.isMulti()) {
             schemaDiffResult.refuse(
                     after.name(), "@multi cannot be added or removed", "add another type");
         }
-        boolean contained =
-                contains(after.outgoing(), before.outgoing())
-                        && contains(after.incoming(), before.incoming());
-        if (!contained) {
+        if (isStricter(before, requested, true) || isStricter(before, requested, false)) {
             schemaDiffResult.refuse(
                     after.name(),
                     "@card would be stricter, which needs a check of all edges",
@@ -201,13 +227,24 @@ public final class SchemaDiff {
         }
     }
 
-    private static boolean contains(Cardinality outer, Cardinality inner) {
-        return outer.min() <= inner.min() && outer.max() >= inner.max();
+    /** A limit is also stricter if a maximum counts more existing pairs, or a minimum fewer. */
+    private boolean isStricter(EdgeType before, EdgeType requested, boolean outgoing) {
+        Cardinality old = before.cardinality(outgoing);
+        Cardinality now = requested.cardinality(outgoing);
+        if (!now.isLimited()) {
+            return false;
+        }
+        Set<Integer> counted = numbers(current.countedTogether(before, outgoing));
+        Set<Integer> counts = existing(wanted.countedTogether(requested, outgoing));
+        return now.min() > old.min()
+                || now.max() < old.max()
+                || (now.isBounded() && !counted.containsAll(counts))
+                || (now.min() > 0 && !counts.containsAll(counted));
     }
 
     private RowDefinition common(EntityType before, EntityType after) {
         kept.add(before.number());
-        if (!before.name().equals(after.name())) {
+        if (!before.declaredName().equals(after.declaredName())) {
             schemaDiffResult.step(new SchemaStep.RenameType(before, after.name()));
         }
         if (!before.annotations().equals(after.annotations())) {
@@ -224,23 +261,55 @@ public final class SchemaDiff {
      * The old version of the type: the one with the same name, else the one from which it was
      * renamed.
      */
-    private <T extends EntityType> Optional<T> before(
-            T type, Function<String, Optional<T>> old, Function<String, Optional<T>> still) {
+    private Optional<NodeType> before(NodeType type) {
         if (byNumber) {
-            return current.find(type.number()).map(EntityType::name).flatMap(old);
+            return current.find(type.number()).map(old -> current.node(old.number()));
         }
-        Optional<T> same = old.apply(type.name());
-        return same.isPresent()
-                ? same
-                : type.renamedFrom().filter(name -> still.apply(name).isEmpty()).flatMap(old);
+        return current.node(type.name())
+                .or(() ->
+                        type.renamedFrom()
+                                .filter(name -> wanted.node(name).isEmpty())
+                                .flatMap(current::node));
+    }
+
+    /**
+     * The same for an edge type, among those with the same ends. All node types are planned before.
+     */
+    private Optional<EdgeType> before(EdgeType type) {
+        return predecessors.computeIfAbsent(type.number(), _ -> predecessor(type));
+    }
+
+    private Optional<EdgeType> predecessor(EdgeType type) {
+        if (byNumber) {
+            return current.find(type.number()).map(old -> current.edge(old.number()));
+        }
+        EdgeType linked = PartNumbers.with(type, type.number(), type.shape(), nodes);
+        return pair(current, type.declaredName(), linked)
+                .or(() ->
+                        type.renamedFrom()
+                                .filter(name -> pair(wanted, name, type).isEmpty())
+                                .flatMap(name -> pair(current, name, linked)));
+    }
+
+    private static Optional<EdgeType> pair(Schema schema, String name, EdgeType ends) {
+        return schema.edges(name).stream().filter(each -> haveSameEnds(each, ends)).findFirst();
     }
 
     private void dropped(EntityType type) {
-        if (!kept.contains(type.number())) {
+        if (kept.contains(type.number())) {
+            return;
+        }
+        var step = new SchemaStep.DropType(type);
+        if (type instanceof EdgeType edge && !wanted.edges(edge.declaredName()).isEmpty()) {
             schemaDiffResult.drop(
-                    new SchemaStep.DropType(type),
-                    type.name(),
-                    "the type would be dropped with all its rows");
+                    step,
+                    edge.declaredName(),
+                    "its edges from %s to %s would be dropped"
+                            .formatted(edge.from().name(), edge.to().name()),
+                    "keep these ends, and add others with |");
+        } else {
+            schemaDiffResult.drop(
+                    step, type.declaredName(), "the type would be dropped with all its rows");
         }
     }
 

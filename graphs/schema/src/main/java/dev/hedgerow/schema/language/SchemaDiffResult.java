@@ -35,15 +35,19 @@ final class SchemaDiffResult {
     }
 
     void drop(SchemaStep step, String place, String problem) {
+        String name = place.substring(place.indexOf('.') + 1);
+        drop(
+                step,
+                place,
+                problem,
+                "keep it, or write @rename_from(\"%s\") on what it is called now".formatted(name));
+    }
+
+    void drop(SchemaStep step, String place, String problem, String fix) {
         if (drops == Drops.ALLOWED) {
             steps.add(step);
         } else {
-            String name = place.substring(place.indexOf('.') + 1);
-            refuse(
-                    place,
-                    problem,
-                    "keep it, or write @rename_from(\"%s\") on what it is called now"
-                            .formatted(name));
+            refuse(place, problem, fix);
         }
     }
 }

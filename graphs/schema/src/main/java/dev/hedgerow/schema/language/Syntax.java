@@ -25,9 +25,8 @@ final class Syntax {
     record NodeSyntax(Token name, List<Token> interfaces, List<Mark> marks, Body body)
             implements Declaration {}
 
-    /** An edge type. An end is null if it is invalid. */
-    record EdgeSyntax(
-            Token name, @Nullable Token from, @Nullable Token to, List<Mark> marks, Body body)
+    /** An edge type. Each end lists node types and interfaces, and is empty if it is invalid. */
+    record EdgeSyntax(Token name, List<Token> from, List<Token> to, List<Mark> marks, Body body)
             implements Declaration {}
 
     /** The content of a pair of braces. */

@@ -3,7 +3,7 @@ package dev.hedgerow.schema.language;
 /**
  * A token of a schema.
  *
- * @param text as written; for a {@link Kind#TEXT} without quotes and escapes
+ * @param text as written; for {@link Kind#TEXT} and {@link Kind#QUOTED} without quotes and escapes
  * @param line from 1
  * @param column in characters from 1
  */
@@ -13,12 +13,19 @@ record Token(Kind kind, String text, int line, int column) {
         NAME,
         /** A word that begins with an ASCII capital. */
         TYPE,
+        /** A name in backticks. */
+        QUOTED,
         /** A word that begins with a digit and is not a number. */
         WORD,
         NUMBER,
         TEXT,
         SYMBOL,
         END
+    }
+
+    /** Whether it can be the name of a type or property. */
+    boolean isName() {
+        return kind == Kind.NAME || kind == Kind.TYPE || kind == Kind.QUOTED;
     }
 
     boolean is(String symbol) {
@@ -31,7 +38,7 @@ record Token(Kind kind, String text, int line, int column) {
         return switch (kind) {
             case END -> "the end of the file";
             case TEXT -> "a string";
-            case NAME, TYPE, WORD, NUMBER, SYMBOL ->
+            case NAME, TYPE, QUOTED, WORD, NUMBER, SYMBOL ->
                     "`" + (text.length() > 64 ? text.substring(0, 64) + "…" : text) + "`";
         };
     }

@@ -60,17 +60,10 @@ final class TokenStream {
     }
 
     Token type(String what) {
-        if (peek().kind() == Kind.TYPE) {
+        if (peek().isName() && !isDeclaration()) {
             return next();
         }
-        boolean small = peek().kind() == Kind.NAME && !isDeclaration();
-        throw fail(
-                "expected the name of %s, found %s".formatted(what, peek()),
-                small ? "types begin with a capital: " + capital(peek().text()) : "");
-    }
-
-    static String capital(String name) {
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+        throw fail("expected the name of %s, found %s".formatted(what, peek()), "");
     }
 
     SyntaxError fail(String problem, String fix) {
@@ -87,11 +80,11 @@ final class TokenStream {
     boolean isDeclaration() {
         return peek().kind() == Kind.NAME
                 && DECLARATIONS.contains(peek().text())
-                && peek(1).kind() == Kind.TYPE;
+                && peek(1).isName();
     }
 
     boolean isProperty() {
-        return (peek().kind() == Kind.NAME || peek().kind() == Kind.TYPE) && peek(1).is(":");
+        return peek().isName() && peek(1).is(":");
     }
 
     /** Skips at least one token, to the next property, rule or end of the body. */
@@ -122,9 +115,8 @@ final class TokenStream {
             next();
             problems.report(
                     peek(),
-                    "expected a name that begins with a capital after `%s`, found %s"
-                            .formatted(found.text(), peek()),
-                    peek().kind() == Kind.NAME ? "write it as " + capital(peek().text()) : "");
+                    "expected a name after `%s`, found %s".formatted(found.text(), peek()),
+                    peek().kind() == Kind.WORD ? "write it in backticks" : "");
         } else {
             problems.report(
                     found,

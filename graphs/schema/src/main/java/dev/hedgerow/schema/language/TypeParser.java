@@ -122,7 +122,7 @@ final class TypeParser {
     private static boolean isEnumValue(Token token) {
         return switch (token.kind()) {
             case NAME, TYPE, WORD, NUMBER -> ENUM_VALUE.matcher(token.text()).matches();
-            case TEXT, SYMBOL, END -> false;
+            case TEXT, QUOTED, SYMBOL, END -> false;
         };
     }
 

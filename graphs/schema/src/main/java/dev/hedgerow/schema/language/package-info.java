@@ -6,7 +6,8 @@
  * file        := (interface | node | edge)*
  * interface   := "interface" Type annotation* "{" prop* "}"
  * node        := "node" Type (annotation | "implements" Type ("," Type)*)* "{" (prop | rule)* "}"
- * edge        := "edge" Type ":" Type "->" Type annotation* ["{" (prop | rule)* "}"]
+ * edge        := "edge" Type ":" end "->" end annotation* ["{" (prop | rule)* "}"]
+ * end         := Type ("|" Type)*
  * prop        := name ":" core ["?"] annotation* [","]
  * core        := "[" base "]" | "enum(" word ("," word)* ")" | "Vector(" int ")" | base
  * rule        := "@" ("key" | "unique" | "index" | "range" | "check" | "card") "(" args ")" [","]
@@ -16,6 +17,9 @@
  *                | name ("=" | ":") arg
  * bounds      := number ".." [number] | ".." number
  * </pre>
+ *
+ * <p>{@code Type} and {@code name} are words, or any characters in backticks. An end names node
+ * types and interfaces.
  *
  * <p>After a property, {@code @key}, {@code @unique} and {@code @index} without names,
  * {@code @range(0..9)} and {@code @check("…")} belong to the property. If their first argument is a

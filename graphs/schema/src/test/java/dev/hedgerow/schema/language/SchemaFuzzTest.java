@@ -74,6 +74,10 @@ class SchemaFuzzTest {
                     "true",
                     "@merge(union)",
                     "@multi",
+                    "`",
+                    "`a b`",
+                    " | ",
+                    " | Person",
                     "@embed(\"a\")");
 
     @RepeatedTest(8)

@@ -54,8 +54,8 @@ final class ReadTools {
         var types = new ArrayList<Object>();
         types.addAll(list(schema, "nodes"));
         types.addAll(list(schema, "edges"));
-        types.removeIf(
-                type -> !wanted.isEmpty() && !wanted.contains(((Map<?, ?>) type).get("name")));
+        types.removeIf(type ->
+                !wanted.isEmpty() && wanted.stream().noneMatch(name -> hasName(type, name)));
         List<Object> shown = AnswerSize.fitting(types);
         var content = fields(schema, "graph", "commit");
         content.put("types", shown);
@@ -66,10 +66,16 @@ final class ReadTools {
                             .map(type -> ((Map<?, ?>) type).get("name"))
                             .toList());
             content.put("next_step", "Call describe_schema with `types` for the omitted types.");
-        } else if (types.size() < wanted.size()) {
+        } else if (!wanted.stream()
+                .allMatch(name -> types.stream().anyMatch(type -> hasName(type, name)))) {
             content.put("next_step", "Some types do not exist; leave `types` out to see all.");
         }
         return new Content(content);
+    }
+
+    private static boolean hasName(Object type, Object name) {
+        var fields = (Map<?, ?>) type;
+        return name.equals(fields.get("name")) || name.equals(fields.get("relationshipType"));
     }
 
     private static ToolAnswer query(ToolCall call) {

@@ -31,6 +31,7 @@ final class RowChanges {
                     place,
                     delete ? RowOperation.DELETE : RowOperation.UPDATE,
                     type,
+                    op.containsKey("edge"),
                     named(where),
                     named(data));
         }

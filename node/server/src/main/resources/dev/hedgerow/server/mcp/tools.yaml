@@ -41,7 +41,8 @@ tools:
     title: Describe the schema
     description: |
       Describes the node and edge types of a graph with their properties. Call it before you write Cypher. A large schema
-      is cut: `omitted` names the types that are left out, and `types` asks for them.
+      is cut: `omitted` names the types that are left out, and `types` asks for them. An edge type is listed for each pair
+      of node types that it connects: Cypher uses its `relationshipType`, rows use its `name`.
     effect: read
     input:
       graph: {is: graph}
@@ -50,7 +51,7 @@ tools:
     output:
       graph: {type: string}
       commit: {type: string}
-      types: {type: array, items: {type: object, required: [name], properties: {name: {type: string}, from: {type: string}, to: {type: string}}}}
+      types: {type: array, items: {type: object, required: [name], properties: {name: {type: string}, relationshipType: {type: string}, from: {type: string}, to: {type: string}}}}
       omitted: {type: array, optional: true, items: {type: string}}
       next_step: {is: next_step, optional: true}
 

@@ -73,7 +73,7 @@ public final class Checks {
         Set<String> names = new HashSet<>();
         for (SchemaStep step : merge.schemaSteps()) {
             switch (step) {
-                case SchemaStep.RenameType rename -> names.add(rename.before().name());
+                case SchemaStep.RenameType rename -> names.add(rename.before().declaredName());
                 case SchemaStep.RenameProperty rename -> names.add(rename.before().name());
                 case SchemaStep.ChangeInterfaces change -> names.addAll(change.removed());
                 default -> {}
@@ -84,13 +84,16 @@ public final class Checks {
                                 .flatMap(change -> GraphQueries.changedCheck(change).stream()),
                         all.stream()
                                 .filter(query -> query.kind() == Kind.CHECK)
-                                .filter(query ->
-                                        WORD_BORDER
-                                                .splitAsStream(query.cypher())
-                                                .anyMatch(names::contains))
+                                .filter(query -> mentions(query.cypher(), names))
                                 .map(SavedQuery::name))
                 .distinct()
                 .toList();
+    }
+
+    private static boolean mentions(String cypher, Set<String> names) {
+        return WORD_BORDER.splitAsStream(cypher).anyMatch(names::contains)
+                || names.stream()
+                        .anyMatch(name -> cypher.contains("`" + name.replace("`", "``") + "`"));
     }
 
     /**

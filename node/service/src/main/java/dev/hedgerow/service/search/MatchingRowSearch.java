@@ -51,17 +51,24 @@ public final class MatchingRowSearch {
     }
 
     private void add(MatchingRows change) {
+        List<EntityType> named =
+                change.isEdge()
+                        ? RowSearch.edgeTypes(view.schema(), change.type())
+                        : RowSearch.named(view.schema(), change.type());
+        RowSearch.withProperties(named, change.where()).forEach(type -> add(change, type.name()));
+    }
+
+    private void add(MatchingRows change, String type) {
         Optional<EntityKey> after = Optional.empty();
         do {
             var request =
-                    new RowSearch.FindRequest(
-                            change.type(), change.where(), view.address(), after, PAGE);
+                    new RowSearch.FindRequest(type, change.where(), view.address(), after, PAGE);
             RowSearch.Found found = RowSearch.search(view, "", request);
             found.nodes().forEach(node -> rows.add(row(change, node)));
             found.edges().forEach(edge -> rows.add(row(change, edge)));
             after = found.next();
         } while (after.isPresent());
-        RowSearch.named(view.schema(), change.type()).forEach(type -> types.add(type.name()));
+        types.add(type);
     }
 
     private static Row row(MatchingRows change, Node node) {

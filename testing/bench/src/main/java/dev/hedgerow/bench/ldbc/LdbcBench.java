@@ -22,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Measures the queries of the social network at scale factor 0.1, and prints a table. */
@@ -35,6 +37,15 @@ public final class LdbcBench implements Benchmark {
     private final Environment environment = Environment.system();
     private final QueryLimits limits = new QueryLimits(Duration.ofMinutes(1), GRAPH_BYTES);
 
+    private final Optional<Path> official;
+
+    /**
+     * @param official the directory with the official query texts; without it, ours run
+     */
+    public LdbcBench(Optional<Path> official) {
+        this.official = official;
+    }
+
     @Override
     public String name() {
         return "ldbc";
@@ -42,6 +53,8 @@ public final class LdbcBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException {
+        Map<String, String> queries =
+                official.isPresent() ? Workload.official(official.get()) : Workload.queries();
         try (var store = Stores.open(folder.resolve("store"), environment)) {
             report.doing("load of a social network with %,d persons", Size.TENTH.persons());
             Graph graph =
@@ -64,14 +77,12 @@ public final class LdbcBench implements Benchmark {
                     "%,d nodes and relationships, %d MiB in memory",
                     version.count(), version.bytes() >> 20);
             report.line("%-58s %9s %9s %9s", "query", "p50 ms", "p99 ms", "rows");
-            Workload.queries().forEach((name, text) -> measure(name, text, version, report));
+            queries.forEach((name, text) -> measure(name, text, version, report));
         }
     }
 
     private static void load(Graph graph, Path file) throws IOException {
-        try (var lines = Files.newBufferedWriter(file)) {
-            new SocialNetwork(Size.TENTH, SEED, lines).write();
-        }
+        var _ = SocialNetwork.writeTenth(file, SEED);
         try (var input = Files.newInputStream(file)) {
             var source = JsonLines.of(input, "network", OptionalLong.of(Files.size(file)));
             var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();

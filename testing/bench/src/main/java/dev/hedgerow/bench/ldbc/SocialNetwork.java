@@ -2,6 +2,8 @@ package dev.hedgerow.bench.ldbc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.function.IntSupplier;
  * Generator of a social network as JSON lines. People who live near each other are friends more
  * often, and write to each other. A size and a seed always give the same network.
  */
-final class SocialNetwork {
+public final class SocialNetwork {
     static final long BEGIN = Instant.parse("2010-01-01T00:00:00Z").getEpochSecond();
     static final long END = Instant.parse("2013-01-01T00:00:00Z").getEpochSecond();
 
@@ -71,6 +73,14 @@ final class SocialNetwork {
         this.out = out;
         this.persons = new Person[size.persons()];
         this.messages = new Message[size.posts() + size.comments()];
+    }
+
+    /** Writes the network of scale factor 0.1 to a file, and returns its schema. */
+    public static String writeTenth(Path file, long seed) throws IOException {
+        try (var lines = Files.newBufferedWriter(file)) {
+            new SocialNetwork(Size.TENTH, seed, lines).write();
+        }
+        return Workload.schema();
     }
 
     static String firstName(int person) {
@@ -133,8 +143,8 @@ final class SocialNetwork {
         return time + 1 + (long) ((END - time - 1) * Math.pow(random.nextDouble(), 3));
     }
 
-    private static String text(long time) {
-        return Instant.ofEpochSecond(time).toString();
+    static long millis(long seconds) {
+        return seconds * 1_000;
     }
 
     private void writePlaces() {
@@ -143,11 +153,11 @@ final class SocialNetwork {
         }
         for (int i = 0; i < size.countries(); i++) {
             node("Country", i, "name", country(i));
-            edge("CountryIn", i, i % CONTINENTS);
+            edge("Country:IS_PART_OF:Continent", i, i % CONTINENTS);
         }
         for (int i = 0; i < size.cities(); i++) {
             node("City", i, "name", "City " + i);
-            edge("CityIn", i, countryOf(i));
+            edge("City:IS_PART_OF:Country", i, countryOf(i));
         }
     }
 
@@ -159,23 +169,23 @@ final class SocialNetwork {
         for (int i = 0; i < size.tagClasses(); i++) {
             node("TagClass", i, "name", tagClass(i));
             if (i > 0) {
-                edge("SubclassOf", i, (i - 1) / 3);
+                edge("IS_SUBCLASS_OF", i, (i - 1) / 3);
             }
         }
         for (int i = 0; i < size.tags(); i++) {
             node("Tag", i, "name", tag(i));
-            edge("TagType", i, random.nextInt(size.tagClasses()));
+            edge("HAS_TYPE", i, random.nextInt(size.tagClasses()));
         }
     }
 
     private void writeOrganisations() {
         for (int i = 0; i < size.universities(); i++) {
             node("University", i, "name", "University " + i);
-            edge("UniversityIn", i, i % size.cities());
+            edge("University:IS_LOCATED_IN:City", i, i % size.cities());
         }
         for (int i = 0; i < size.companies(); i++) {
             node("Company", i, "name", "Company " + i);
-            edge("CompanyIn", i, i % size.countries());
+            edge("Company:IS_LOCATED_IN:Country", i, i % size.countries());
         }
     }
 
@@ -196,29 +206,29 @@ final class SocialNetwork {
                 "gender",
                 random.nextBoolean() ? "male" : "female",
                 "birthday",
-                birthday.toString(),
+                millis(birthday.toEpochDay() * DAY),
                 "creationDate",
-                text(created),
-                "locationIp",
+                millis(created),
+                "locationIP",
                 address(city),
                 "browserUsed",
                 browser(),
                 "speaks",
                 List.of("en", LANGUAGES.get(1 + countryOf(city) % (LANGUAGES.size() - 1))),
-                "emails",
+                "email",
                 List.of(firstName(id) + id + "@example.com"));
-        edge("LivesIn", id, city);
-        interests.forEach(tag -> edge("HasInterest", id, tag));
+        edge("Person:IS_LOCATED_IN:City", id, city);
+        interests.forEach(tag -> edge("HAS_INTEREST", id, tag));
         if (random.nextInt(5) > 0) {
             edge(
-                    "StudyAt",
+                    "STUDY_AT",
                     id,
                     (city + size.cities() * random.nextInt(4)) % size.universities(),
                     "classYear",
                     birthday.getYear() + 20 + random.nextInt(6));
         }
         for (int company : some(random.nextInt(5), () -> random.nextInt(size.companies()))) {
-            edge("WorkAt", id, company, "workFrom", birthday.getYear() + 18 + random.nextInt(12));
+            edge("WORK_AT", id, company, "workFrom", birthday.getYear() + 18 + random.nextInt(12));
         }
     }
 
@@ -246,7 +256,7 @@ final class SocialNetwork {
                 persons[from].friends().add(to);
                 persons[to].friends().add(from);
                 long created = after(Math.max(persons[from].created(), persons[to].created()));
-                edge("Knows", from, to, "creationDate", text(created));
+                edge("KNOWS", from, to, "creationDate", millis(created));
             }
         }
     }
@@ -264,12 +274,12 @@ final class SocialNetwork {
                                         : any(friends, random, moderator));
         var tags = some(1 + random.nextInt(6), () -> frequent(size.tags()));
         forums.add(new Forum(moderator, created, List.copyOf(members), List.copyOf(tags)));
-        node("Forum", id, "title", "Forum " + id, "creationDate", text(created));
-        edge("Moderator", id, moderator);
-        tags.forEach(tag -> edge("ForumTag", id, tag));
+        node("Forum", id, "title", "Forum " + id, "creationDate", millis(created));
+        edge("HAS_MODERATOR", id, moderator);
+        tags.forEach(tag -> edge("Forum:HAS_TAG:Tag", id, tag));
         for (int member : members) {
             long joined = after(Math.max(created, persons[member].created()));
-            edge("Member", id, member, "joinDate", text(joined));
+            edge("HAS_MEMBER", id, member, "joinDate", millis(joined));
         }
     }
 
@@ -281,9 +291,9 @@ final class SocialNetwork {
         messages[id] = new Message(creator, created);
         boolean image = random.nextInt(3) == 0;
         writeMessage("Post", id, image ? "imageFile" : "content");
-        edge("ContainerOf", number, id);
+        edge("CONTAINER_OF", number, id);
         some(random.nextInt(3) * random.nextInt(2), () -> any(forum.tags(), random, 0))
-                .forEach(tag -> edge("PostTag", id, tag));
+                .forEach(tag -> edge("Post:HAS_TAG:Tag", id, tag));
     }
 
     private void writeComment(int id) {
@@ -293,9 +303,12 @@ final class SocialNetwork {
         long reply = message.created() + 60 + (long) (10 * DAY * random.nextDouble());
         messages[id] = new Message(creator, Math.min(reply, END));
         writeMessage("Comment", id, "content");
-        edge(replied < size.posts() ? "ReplyToPost" : "ReplyToComment", id, replied);
+        edge(
+                replied < size.posts() ? "Comment:REPLY_OF:Post" : "Comment:REPLY_OF:Comment",
+                id,
+                replied);
         some(random.nextInt(4), () -> frequent(size.tags()))
-                .forEach(tag -> edge("CommentTag", id, tag));
+                .forEach(tag -> edge("Comment:HAS_TAG:Tag", id, tag));
     }
 
     private void writeMessage(String type, int id, String property) {
@@ -309,19 +322,19 @@ final class SocialNetwork {
                 type,
                 id,
                 "creationDate",
-                text(message.created()),
+                millis(message.created()),
                 property,
                 content,
                 "length",
                 content.length(),
                 "browserUsed",
                 browser(),
-                "locationIp",
+                "locationIP",
                 address(persons[message.creator()].city()));
-        edge(type + "Creator", id, message.creator());
+        edge(type + ":HAS_CREATOR:Person", id, message.creator());
         boolean travels = random.nextInt(5) == 0;
         int home = countryOf(persons[message.creator()].city());
-        edge(type + "In", id, travels ? frequent(size.countries()) : home);
+        edge(type + ":IS_LOCATED_IN:Country", id, travels ? frequent(size.countries()) : home);
     }
 
     private void writeLikes() {
@@ -332,8 +345,8 @@ final class SocialNetwork {
             int liker = any(persons[message.creator()].friends(), random, message.creator());
             if (known.add((long) id * persons.length + liker)) {
                 long liked = message.created() + 1 + random.nextLong(7 * DAY);
-                String type = id < size.posts() ? "LikesPost" : "LikesComment";
-                edge(type, liker, id, "creationDate", text(liked));
+                String type = id < size.posts() ? "Person:LIKES:Post" : "Person:LIKES:Comment";
+                edge(type, liker, id, "creationDate", millis(liked));
             }
         }
     }

@@ -90,7 +90,9 @@ class LdbcQueriesTest {
         for (int i = 0; i < RUNS || (found == 0 && i < RUNS_MAX); i++) {
             var parameters = workload.parameters();
             // a short time has no messages of most persons
-            parameters.put("days", i % 2 == 0 ? 60L : 1_000L);
+            if (i % 2 == 1) {
+                parameters.put("endDate", Long.MAX_VALUE);
+            }
             var rows = new ArrayList<List<@Nullable Object>>();
             query.run(data, parameters, LIMITS, rows::add);
             assertThat(rows).as("%s", parameters).isEqualTo(reference.rows(text, parameters));

@@ -129,6 +129,8 @@ public final class CellViews {
     private QueryResult.EdgeCell edge(RelationshipValue edge) {
         return new QueryResult.EdgeCell(
                 edge.type(),
+                Optional.of(version.edgeType(edge.number()).name())
+                        .filter(name -> !name.equals(edge.type())),
                 Optional.ofNullable(key(edge.source())),
                 Optional.ofNullable(key(edge.target())),
                 properties(edge.properties()));

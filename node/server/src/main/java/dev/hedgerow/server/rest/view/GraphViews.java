@@ -60,6 +60,8 @@ public final class GraphViews {
     private static Schema.EdgeType edge(EdgeType type) {
         return new Schema.EdgeType(
                 type.name(),
+                type.declaredName(),
+                type.isMulti(),
                 key(type),
                 properties(type),
                 type.description(),
