@@ -416,9 +416,14 @@ export interface Diff {
     next?: string;
 }
 
-/** An edge type between two node types. */
+/** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
 export interface EdgeType {
+    /** The name in rows, changes and counts: the relationship type, or `Source:TYPE:Target` if another pair or type has that name too */
     name: string;
+    /** The name in Cypher */
+    relationshipType: string;
+    /** Whether parallel edges have generated ids */
+    multi: boolean;
     key: string[];
     properties: Property[];
     description?: string;
@@ -1290,6 +1295,7 @@ export interface Row {
     /** Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row. */
     op?: "insert" | "upsert" | "merge" | "update" | "delete";
     type?: string;
+    /** The edge type; `Source:TYPE:Target` if it connects several pairs of node types */
     edge?: string;
     id?: string;
     /** The key of the source node. A composite key is an array. */

@@ -11,7 +11,7 @@ import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.CommitTimestamp;
+import dev.hedgerow.kernel.CommitTimestamp;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -243,7 +243,7 @@ class SeveralEndsModelTest {
                         .restore(
                                 RestoreRequest.of(
                                         Branch.MAIN, new ViewAddress.AtCommit(commit), "ann"),
-                                MergeRequest.Progress.NONE)
+                                _ -> {})
                         .orThrow();
                 assertThat(facts(test, Branch.MAIN)).isEqualTo(then);
             } catch (AssertionError | RuntimeException e) {

@@ -91,7 +91,7 @@ final class TableLayout {
                                 .max(Comparator.comparingDouble(type -> overlap(type, table))));
     }
 
-    /** Whether the description of the type names the table's file, or one with another date. */
+    
     private static boolean hasPairs(Schema schema, EntityType type) {
         return type instanceof EdgeType && schema.edges(type.declaredName()).size() > 1;
     }
@@ -125,7 +125,8 @@ final class TableLayout {
         return found.stream().findFirst();
     }
 
-    private static boolean isOf(EntityType type, TableProfile table) {
+    /** Whether the description of the type names the table's file, or one with another date. */
+private static boolean isOf(EntityType type, TableProfile table) {
         return ColumnNames.fileOf(type.description())
                 .filter(file -> WordNames.type(file).equalsIgnoreCase(table.type()))
                 .isPresent();
@@ -163,7 +164,7 @@ final class TableLayout {
         }
     }
 
-    /** The column that would become a property of this name. */
+    
     /** The column with exactly the name of a property, unless the import maps it to another one. */
     private Optional<ColumnProfile> namesake(String property) {
         boolean mapped =
@@ -181,7 +182,8 @@ final class TableLayout {
         return columns.isEmpty() ? List.of("from", "to") : columns;
     }
 
-    private Optional<ColumnProfile> column(Map<String, String> names, String property) {
+    /** The column that would become a property of this name. */
+private Optional<ColumnProfile> column(Map<String, String> names, String property) {
         return table.columns().stream()
                 .filter(c -> property.equalsIgnoreCase(names.get(c.name())))
                 .filter(c -> type.property(c.name()).isEmpty() || namesake(c.name()).isEmpty())

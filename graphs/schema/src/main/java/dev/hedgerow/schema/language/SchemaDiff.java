@@ -306,7 +306,7 @@ public final class SchemaDiff {
                     edge.declaredName(),
                     "its edges from %s to %s would be dropped"
                             .formatted(edge.from().name(), edge.to().name()),
-                    "keep these ends, and add others with |");
+                    "keep these ends, and add the others");
         } else {
             schemaDiffResult.drop(
                     step, type.declaredName(), "the type would be dropped with all its rows");

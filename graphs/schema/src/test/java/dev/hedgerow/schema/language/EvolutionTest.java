@@ -214,8 +214,7 @@ class EvolutionTest {
                         + " @unique of Person.name (this change is not possible yet)",
                 "@card(0..1) | @card(1..1) | WorksAt: @card would be stricter, which needs a check"
                         + " of all edges (this change is not possible yet)",
-                "Person -> Company | Company -> Person | WorksAt: its edges would connect other"
-                        + " types (add another type)",
+                "Person -> Company | Company -> Person | WorksAt: its edges from Person to Company would be dropped (keep these ends, and add the others)",
                 "@card(0..1) | @multi | WorksAt: @multi cannot be added or removed (add another type)",
                 "edge WorksAt | edge Works | WorksAt: the type would be dropped with all its rows"
                         + " (keep it, or write @rename_from(\"WorksAt\") on what it is called"

@@ -132,8 +132,7 @@ class SchemaErrorsTest {
                         "bad.pg:12:20: there is no type `Person` (the types are String, Bool, I32,"
                                 + " I64, U32, U64, F32, F64, Date, DateTime, Uuid, Json, Blob,"
                                 + " Decimal, Vector, enum)",
-                        "bad.pg:12:27: `null` is a keyword of the schema language (choose another"
-                                + " name)");
+                        "bad.pg:12:27: `null` is a keyword of the schema language (write it in backticks)");
     }
 
     @Test

@@ -1630,11 +1630,13 @@ components:
         truncated: {type: boolean, description: "Whether there are more changes after this page"}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
     EdgeType:
-      description: "An edge type between two node types."
+      description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
-      required: [name, key, properties, from, to]
+      required: [name, relationshipType, multi, key, properties, from, to]
       properties:
-        name: {type: string}
+        name: {type: string, description: "The name in rows, changes and counts: the relationship type, or `Source:TYPE:Target` if another pair or type has that name too"}
+        relationshipType: {type: string, description: "The name in Cypher"}
+        multi: {type: boolean, description: "Whether parallel edges have generated ids"}
         key: {type: array, items: {type: string}}
         properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
         description: {type: string}
@@ -2428,7 +2430,7 @@ components:
       properties:
         op: {type: string, enum: [insert, upsert, merge, update, delete], description: "Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row."}
         type: {type: string}
-        edge: {type: string}
+        edge: {type: string, description: "The edge type; `Source:TYPE:Target` if it connects several pairs of node types"}
         id: {type: string}
         from: {description: "The key of the source node. A composite key is an array."}
         to: {description: "The key of the target node. A composite key is an array."}
