@@ -131,6 +131,22 @@ async function keysMoveTheQueryThroughTime() {
     await page.getByText("3 rows").waitFor();
 }
 
+async function edgesWithSeveralEndsAreDrawnAndEdited() {
+    const schema = "node A { id: I64 @key } node `B b` { id: I64 @key } edge R: A -> A | `B b` { from: I64? }";
+    await api("POST", "/v1/graphs", { name: "ends", schema });
+    const ask = async (cypher) => (await api("POST", "/v1/graphs/ends/query", { cypher })).rows;
+    await ask("CREATE (a:A {id: 1})-[:R {from: 7}]->(:`B b` {id: 1}), (a)-[:R {from: 8}]->(a)");
+    await page.goto(link("/g/ends"));
+    await page.locator(".type-card", { hasText: "B b" }).filter({ hasText: "R" }).click();
+    await page.getByRole("img", { name: "2 nodes, 1 relationship" }).waitFor();
+    await page.goto(link(`/g/ends/data/${encodeURIComponent("A:R:B b")}`));
+    await page.getByText("1 to 1 of 1").waitFor();
+    await type(0, 2, "9");
+    await page.getByRole("button", { name: "Commit to main" }).click();
+    await page.getByRole("form", { name: "Changes" }).waitFor({ state: "hidden" });
+    assert.deepEqual(await ask("MATCH ()-[r]->(n) RETURN r.from ORDER BY labels(n)"), [[8], [9]]);
+}
+
 export async function dataSteps() {
     await step("files become a graph as the user corrects them", filesBecomeAGraph);
     await step("newer files become a review", newerFilesBecomeAReview);
@@ -138,4 +154,5 @@ export async function dataSteps() {
     await step("an edit of a protected branch opens a review", protectedBranchGetsAReview);
     await step("branches and commits show their changes", branchesAndCommitsShowTheirChanges);
     await step("keys move a query through time", keysMoveTheQueryThroughTime);
+    await step("edges with several ends are drawn and edited", edgesWithSeveralEndsAreDrawnAndEdited);
 }

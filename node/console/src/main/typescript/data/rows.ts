@@ -46,7 +46,11 @@ const endProperty = (schema: Schema, end: "from" | "to", type: string): Property
 
 export const columns = (schema: Schema, type: RowType): Property[] =>
     isEdge(type)
-        ? [endProperty(schema, "from", type.from), endProperty(schema, "to", type.to), ...type.properties.map((each) => ({ ...each, name: columnOf(each.name) }))]
+        ? [
+              endProperty(schema, "from", type.from),
+              endProperty(schema, "to", type.to),
+              ...type.properties.map((each) => ({ ...each, name: columnOf(each.name) })),
+          ]
         : type.properties;
 
 /** The columns that identify a row; empty if the type has only generated ids. */
@@ -55,8 +59,7 @@ export function keyColumns(schema: Schema, type: RowType): string[] {
     if (!isEdge(type)) {
         return type.key;
     }
-    return isSimple(type.from) && isSimple(type.to) && !type.multi ? ["from", "to", ...type.key.map(columnOf)]
-        : [];
+    return isSimple(type.from) && isSimple(type.to) && !type.multi ? ["from", "to", ...type.key.map(columnOf)] : [];
 }
 
 /** The identity as a text, for maps. */
@@ -81,8 +84,7 @@ function place(schema: Schema, type: RowType, column: string): string {
     return `n.${name(isEdge(type) ? propertyOf(column) : column)}`;
 }
 
-const pattern = (type: RowType): string =>
-    isEdge(type) ? edgePattern(type, "n") : `(n:${name(type.name)})`;
+const pattern = (type: RowType): string => (isEdge(type) ? edgePattern(type, "n") : `(n:${name(type.name)})`);
 
 export interface Filters {
     cypher: string;

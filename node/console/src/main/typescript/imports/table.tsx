@@ -36,11 +36,7 @@ function Name({
             className="name"
             aria-label={label}
             aria-invalid={!isValid}
-            title={
-                isValid
-                    ? label
-                    : `The name of a ${of} has 1 to 64 characters`
-}
+            title={isValid ? label : `The name of a ${of} has 1 to 64 characters`}
             value={text}
             maxLength={100}
             size={Math.max(6, text.length)}

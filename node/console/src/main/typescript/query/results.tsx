@@ -52,8 +52,12 @@ export function ResultBody(options: BodyOptions) {
         const node = drawn.nodes.get(id)?.node;
         if (node && schema) {
             const types = schema.edges.flatMap((each): Neighbours[] => [
-                ...(each.from === node.type ? [{ edge: each.relationshipType, type: each.to, outgoing: true, number: 0 }] : []),
-                ...(each.to === node.type ? [{ edge: each.relationshipType, type: each.from, outgoing: false, number: 0 }] : []),
+                ...(each.from === node.type
+                    ? [{ edge: each.relationshipType, type: each.to, outgoing: true, number: 0 }]
+                    : []),
+                ...(each.to === node.type
+                    ? [{ edge: each.relationshipType, type: each.from, outgoing: false, number: 0 }]
+                    : []),
             ]);
             await Promise.all(types.map((kind) => expand(node, kind)));
         }

@@ -146,7 +146,10 @@ class Collection {
         if (ends) {
             this.node(ends.from, from, undefined);
             this.node(ends.to, to, undefined);
-            this.edge({ type: ends.relationshipType, edge: ends.name, from, to, properties: data ?? before ?? {} }, state);
+            this.edge(
+                { type: ends.relationshipType, edge: ends.name, from, to, properties: data ?? before ?? {} },
+                state,
+            );
         }
     }
 

@@ -37,7 +37,8 @@ function Picture({ schema, chosen, choose }: { schema: Schema; chosen: string; c
                     onClick={() => choose(arrow.name)}
                 >
                     <path d={arrow.path} markerEnd="url(#head)" />
-                    <text x={arrow.x} y={arrow.y + 4}>{schema.edges.find((each) => each.name === arrow.name)?.relationshipType}
+                    <text x={arrow.x} y={arrow.y + 4}>
+                        {schema.edges.find((each) => each.name === arrow.name)?.relationshipType}
                     </text>
                 </g>
             ))}

@@ -224,7 +224,7 @@ final class CsvTest {
             strings = {
                 "",
                 "Airport",
-                "airport=a.csv",
+                "a.csv:name=code",
                 "=a.csv",
                 "Airport=",
                 "Airport=a.csv:a=b,c",

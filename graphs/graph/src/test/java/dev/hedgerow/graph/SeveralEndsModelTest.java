@@ -10,8 +10,8 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.Schemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -284,8 +284,8 @@ class SeveralEndsModelTest {
             var request = MergeRequest.of("dev", Branch.MAIN, "ann");
             assertThatThrownBy(() -> test.graph.merge(request))
                     .hasMessageContaining("apply one schema to both");
-            apply(test, "dev", SCHEMA + change + VIDEO);
-            apply(test, Branch.MAIN, SCHEMA + change + VIDEO);
+            apply(test, "dev", SCHEMA + change + "\n" + VIDEO);
+            apply(test, Branch.MAIN, SCHEMA + change + "\n" + VIDEO);
             assertThat(test.graph.merge(request)).isInstanceOf(MergeOutcome.Merged.class);
         }
     }

@@ -91,7 +91,6 @@ final class TableLayout {
                                 .max(Comparator.comparingDouble(type -> overlap(type, table))));
     }
 
-    
     private static boolean hasPairs(Schema schema, EntityType type) {
         return type instanceof EdgeType && schema.edges(type.declaredName()).size() > 1;
     }
@@ -126,7 +125,7 @@ final class TableLayout {
     }
 
     /** Whether the description of the type names the table's file, or one with another date. */
-private static boolean isOf(EntityType type, TableProfile table) {
+    private static boolean isOf(EntityType type, TableProfile table) {
         return ColumnNames.fileOf(type.description())
                 .filter(file -> WordNames.type(file).equalsIgnoreCase(table.type()))
                 .isPresent();
@@ -154,7 +153,7 @@ private static boolean isOf(EntityType type, TableProfile table) {
         for (Property property : type.properties()) {
             String column = ColumnNames.columnOf(property.description()).orElse("");
             table.column(column)
-                    .or(() -> namesake(property.name()))
+                    .or(() -> namesake(names, property.name()))
                     .or(() -> column(names, property.name()))
                     .or(() ->
                             property.renamedFrom()
@@ -164,16 +163,20 @@ private static boolean isOf(EntityType type, TableProfile table) {
         }
     }
 
-    
-    /** The column with exactly the name of a property, unless the import maps it to another one. */
-    private Optional<ColumnProfile> namesake(String property) {
+    /**
+     * The column with exactly the name of a property, unless it belongs to another one: by a
+     * mapping, or because its name in a proposal is a property without a column of that name.
+     */
+    private Optional<ColumnProfile> namesake(Map<String, String> names, String property) {
         boolean mapped =
                 table.files().stream()
                         .anyMatch(file ->
                                 file.targets().containsValue(property)
                                         || file.targets().containsKey(property));
         boolean end = type instanceof EdgeType && endColumns().contains(property);
-        return mapped || end ? Optional.empty() : table.column(property);
+        String proposed = names.getOrDefault(property, property);
+        boolean taken = type.property(proposed).isPresent() && table.column(proposed).isEmpty();
+        return mapped || end || taken ? Optional.empty() : table.column(property);
     }
 
     /** The columns with the keys of the source and the target of an edge. */
@@ -183,10 +186,11 @@ private static boolean isOf(EntityType type, TableProfile table) {
     }
 
     /** The column that would become a property of this name. */
-private Optional<ColumnProfile> column(Map<String, String> names, String property) {
+    private Optional<ColumnProfile> column(Map<String, String> names, String property) {
         return table.columns().stream()
                 .filter(c -> property.equalsIgnoreCase(names.get(c.name())))
-                .filter(c -> type.property(c.name()).isEmpty() || namesake(c.name()).isEmpty())
+                .filter(c ->
+                        type.property(c.name()).isEmpty() || namesake(names, c.name()).isEmpty())
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -7,9 +8,8 @@ import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -85,7 +85,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             KeyedBytes next = first;
             while (next != null && Arrays.equals(next.key(), first.key())) {
                 change += Tuple.decode(next.value()).number(0);
-                sorted.skip();
+                sorted.next();
                 next = sorted.peek();
             }
             check(Tuple.decode(first.key()), change, Tuple.decode(first.value()).string(1));

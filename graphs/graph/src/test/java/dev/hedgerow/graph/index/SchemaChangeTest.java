@@ -128,7 +128,7 @@ class SchemaChangeTest {
                                 assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
                                 assertThat(e.violations())
                                         .extracting(violation -> violation.place())
-                                        .containsExactly("Person.age", "Owns", "Dog");
+                                        .containsExactly("Person.age", "Dog", "Owns");
                             });
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(head);
             assertThat(test.graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(1);

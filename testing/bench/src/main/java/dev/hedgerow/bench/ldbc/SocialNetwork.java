@@ -184,8 +184,9 @@ public final class SocialNetwork {
             edge("University:IS_LOCATED_IN:City", i, i % size.cities());
         }
         for (int i = 0; i < size.companies(); i++) {
-            node("Company", i, "name", "Company " + i);
-            edge("Company:IS_LOCATED_IN:Country", i, i % size.countries());
+            // no university has the id of a company: the official updates find both by id alone
+            node("Company", size.universities() + i, "name", "Company " + i);
+            edge("Company:IS_LOCATED_IN:Country", size.universities() + i, i % size.countries());
         }
     }
 
@@ -228,7 +229,12 @@ public final class SocialNetwork {
                     birthday.getYear() + 20 + random.nextInt(6));
         }
         for (int company : some(random.nextInt(5), () -> random.nextInt(size.companies()))) {
-            edge("WORK_AT", id, company, "workFrom", birthday.getYear() + 18 + random.nextInt(12));
+            edge(
+                    "WORK_AT",
+                    id,
+                    size.universities() + company,
+                    "workFrom",
+                    birthday.getYear() + 18 + random.nextInt(12));
         }
     }
 
