@@ -164,9 +164,9 @@ def _row(kind: str, name: str, values: dict[str, Any]) -> str:
             fix="rename the columns",
         )
     begin, end = _dump(values.pop("from")), _dump(values.pop("to"))
-    for end in ("from", "to"):
-        if f"`{end}`" in values:
-            values[end] = values.pop(f"`{end}`")
+    for word in ("from", "to"):
+        if f"`{word}`" in values:
+            values[word] = values.pop(f"`{word}`")
     return f'"from": {begin}, "to": {end}, "data": {_dump(values)}'
 
 
