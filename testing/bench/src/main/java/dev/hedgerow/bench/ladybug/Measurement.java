@@ -20,6 +20,10 @@ record Measurement(String name, double hedgerow, double ladybug, String note) {
                 fields[0], Double.parseDouble(fields[1]), Double.parseDouble(fields[2]), fields[3]);
     }
 
+    boolean peerFailed() {
+        return note.contains("Ladybug:");
+    }
+
     /** Below 1 if Hedgerow needs less. */
     double ratio() {
         return (hedgerow + REQUEST_MILLIS) / (ladybug + REQUEST_MILLIS);
@@ -29,7 +33,7 @@ record Measurement(String name, double hedgerow, double ladybug, String note) {
     static double mean(List<Measurement> all) {
         return Math.exp(
                 all.stream()
-                        .filter(each -> !each.note().contains("Ladybug:"))
+                        .filter(each -> !each.peerFailed())
                         .mapToDouble(each -> Math.log(each.ratio()))
                         .average()
                         .orElse(Double.NaN));

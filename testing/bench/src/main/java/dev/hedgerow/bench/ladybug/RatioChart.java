@@ -62,7 +62,8 @@ final class RatioChart {
 
     private void bar(Measurement each, int y) {
         double length = DECADE * Math.clamp(Math.log10(each.ratio()), -DECADES, DECADES);
-        label(12, y + 12, "start", each.name() + (each.note().isEmpty() ? "" : " (failed)"));
+        String failed = each.peerFailed() ? " (LadybugDB failed)" : " (Hedgerow failed)";
+        label(12, y + 12, "start", each.name() + (each.note().isEmpty() ? "" : failed));
         add(
                 "<rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"12\" fill=\"%s\"/>",
                 AXIS + Math.min(0, length),

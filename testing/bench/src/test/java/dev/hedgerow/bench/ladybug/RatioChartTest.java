@@ -16,7 +16,7 @@ class RatioChartTest {
         assertThat(RatioChart.of("title", all))
                 .contains("Geometric mean: 0.20")
                 .containsSubsequence(
-                        "lost (failed)",
+                        "lost (LadybugDB failed)",
                         "a&lt;b",
                         "x=\"200.0\"",
                         "width=\"220.0\"",
