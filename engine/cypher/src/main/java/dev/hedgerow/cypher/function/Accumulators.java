@@ -7,15 +7,15 @@ import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.Container;
-import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.cypher.value.ValueIds;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +69,11 @@ public final class Accumulators {
         return distinct ? new Unique(accumulator, memory) : accumulator;
     }
 
+    /** Whether parts of a group can be aggregated separately. The counts of parts are summed. */
+    public static boolean isDecomposable(String name) {
+        return Set.of("count", "sum", "avg", "min", "max").contains(name);
+    }
+
     private static double fraction(@Nullable Object parameter) {
         if (parameter instanceof Number number
                 && number.doubleValue() >= 0
@@ -92,19 +97,26 @@ public final class Accumulators {
     /** Passes each value once. */
     private static final class Unique implements Accumulator {
         private final Accumulator accumulator;
-        private final Reservation memory;
-        private final Set<Object> seen = new HashSet<>();
+        private final ValueIds seen;
 
         Unique(Accumulator accumulator, Reservation memory) {
             this.accumulator = accumulator;
-            this.memory = memory;
+            this.seen = new ValueIds(memory);
+            memory.reserve(160);
         }
 
         @Override
         public void add(Object value) {
-            Object key = GroupKey.of(value, memory.budget());
-            if (seen.add(key)) {
-                memory.reserve(40 + ValueSizes.of(key));
+            int known = seen.size();
+            if (seen.add(value) == known) {
+                accumulator.add(value);
+            }
+        }
+
+        @Override
+        public void add(long value) {
+            int known = seen.size();
+            if (seen.add(value) == known) {
                 accumulator.add(value);
             }
         }
@@ -145,8 +157,16 @@ public final class Accumulators {
         /** The sum of integers that is not in {@link #sum} yet. */
         private long integers;
 
+        private boolean isEmpty = true;
+
+        @Override
+        public @Nullable Object partial() {
+            return isEmpty ? null : result();
+        }
+
         @Override
         public void add(long value) {
+            isEmpty = false;
             long next = integers + value;
             boolean overflow = ((integers ^ next) & (value ^ next)) < 0;
             if (overflow || !(sum instanceof Long)) {
@@ -166,6 +186,7 @@ public final class Accumulators {
 
         @Override
         public void add(Object value) {
+            isEmpty = false;
             addIntegers();
             if (value instanceof DurationValue duration) {
                 if (!(sum instanceof DurationValue) && !sum.equals(0L)) {
@@ -192,7 +213,18 @@ public final class Accumulators {
         private long count;
 
         @Override
+        public Object partial() {
+            return this;
+        }
+
+        @Override
         public void add(Object value) {
+            if (value instanceof Average part) {
+                count += part.count;
+                floats += part.floats;
+                Optional.ofNullable(part.sum.partial()).ifPresent(sum::add);
+                return;
+            }
             count++;
             if (value instanceof Long || value instanceof Double) {
                 floats += ((Number) value).doubleValue();
@@ -234,6 +266,13 @@ public final class Accumulators {
 
         Extreme(int sign) {
             this.sign = sign;
+        }
+
+        @Override
+        public void add(long value) {
+            if (!(extreme instanceof Long known) || sign * Long.compare(value, known) > 0) {
+                add((Object) value);
+            }
         }
 
         @Override

@@ -57,6 +57,19 @@ public final class Budget {
         this.cancellation = cancellation;
     }
 
+    /**
+     * The budget of another thread of the same query.
+     *
+     * @param stop ends its work; the thread that started it watches the query's own cancellation
+     */
+    public Budget forHelper(ResourceAccount own, Cancellation stop) {
+        return new Budget(clock, deadline, bytesMax, stop, own);
+    }
+
+    public ResourceAccount account() {
+        return account;
+    }
+
     /** Counts a small piece of work and checks the deadline from time to time. */
     public void step() {
         if (++steps >= STEPS) {
@@ -70,6 +83,11 @@ public final class Budget {
         if (steps >= STEPS) {
             check();
         }
+    }
+
+    /** Counts an operator's work on a batch. Small batches of subqueries do not read the clock. */
+    public void batch(int rows) {
+        step(32 + 4L * rows);
     }
 
     /** Counts the work of reading a whole value. */
