@@ -38,7 +38,7 @@ function Picture({ schema, chosen, choose }: { schema: Schema; chosen: string; c
                 >
                     <path d={arrow.path} markerEnd="url(#head)" />
                     <text x={arrow.x} y={arrow.y + 4}>
-                        {arrow.name}
+                        {schema.edges.find((each) => each.name === arrow.name)?.relationshipType}
                     </text>
                 </g>
             ))}
@@ -79,7 +79,7 @@ function TypeDetails({
         <section className="type-details" id={`type-${type.name}`}>
             <button type="button" aria-expanded={open} data-row onClick={toggle}>
                 {ends ? (
-                    <span className="edge">{type.name}</span>
+                    <span className="edge">{type.relationshipType}</span>
                 ) : (
                     <TypeName hue={hue(schema, type.name)}>{type.name}</TypeName>
                 )}

@@ -57,7 +57,7 @@ final class WritableRelationships implements RelationshipSet {
     private RelationshipSet readAll() {
         List<EdgeTable> tables = graph.tables().edges();
         for (int i = 0; i < tables.size(); i++) {
-            if (types.test(Set.of(tables.get(i).type().name()))) {
+            if (types.test(Set.of(tables.get(i).type().declaredName()))) {
                 graph.reads().addRelationships(i);
             }
         }
@@ -104,7 +104,7 @@ final class WritableRelationships implements RelationshipSet {
             int place = TablesGraph.place(node);
             for (int i = 0; i < tables.edges().size(); i++) {
                 EdgeTable table = tables.edges().get(i);
-                if (!types.test(Set.of(table.type().name()))) {
+                if (!types.test(Set.of(table.type().declaredName()))) {
                     continue;
                 }
                 if (direction != Direction.INCOMING

@@ -59,12 +59,19 @@ public final class MatchingRowSearch {
     }
 
     private void add(MatchingRows change) {
+        List<EntityType> named =
+                change.isEdge()
+                        ? RowSearch.edgeTypes(view.schema(), change.type())
+                        : RowSearch.named(view.schema(), change.type());
+        RowSearch.withProperties(named, change.where()).forEach(type -> add(change, type));
+    }
+
+    private void add(MatchingRows change, EntityType type) {
         Optional<EntityKey> after = Optional.empty();
         var nodes = new ArrayList<EntityKey>();
         do {
             var request =
-                    new RowSearch.FindRequest(
-                            change.type(), change.where(), view.address(), after, PAGE);
+                    new RowSearch.FindRequest(type.name(), change.where(), view.address(), after, PAGE);
             RowSearch.Found found = RowSearch.search(view, "", request);
             found.nodes().forEach(node -> rows.add(row(change, node)));
             found.nodes().forEach(node -> nodes.add(node.entity()));
@@ -75,10 +82,9 @@ public final class MatchingRowSearch {
         if (few) {
             entities.addAll(nodes);
         }
-        for (EntityType type : RowSearch.named(view.schema(), change.type())) {
+        
             Optional<ReadSet.Search> search = few ? search(type, change.where()) : Optional.empty();
             search.ifPresentOrElse(searches::add, () -> types.add(type.name()));
-        }
     }
 
     /** Empty unless the condition is one value of one property of nodes. */
