@@ -1,6 +1,5 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.kernel.ResourceAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
@@ -14,6 +13,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
@@ -220,7 +220,11 @@ final class ConcurrentUpdatesTest {
                         environment.clock().deadline(Duration.ofMinutes(1)));
         var writable = new WritableVersion(version, environment);
         var range = Map.of(property, new ValueRange(100L, true, 200L, false));
-        long found = writable.data().nodes(_ -> true).seek(range, ResourceAccount.UNLIMITED).next(new long[100]);
+        long found =
+                writable.data()
+                        .nodes(_ -> true)
+                        .seek(range, ResourceAccount.UNLIMITED)
+                        .next(new long[100]);
         var _ =
                 writable.data()
                         .writer()

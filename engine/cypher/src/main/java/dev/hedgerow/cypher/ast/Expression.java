@@ -130,7 +130,19 @@ public sealed interface Expression {
             implements Expression {}
 
     /** A subquery as a value. */
-    record Subquery(SubqueryKind kind, Query query, Position position) implements Expression {}
+    record Subquery(SubqueryKind kind, Query query, Position position) implements Expression {
+        /** The clause whose matches it tests, if it is nothing but such a test; else null. */
+        public Clause.@Nullable Match existing() {
+            List<Clause> clauses = query.parts().getFirst().clauses();
+            boolean tests =
+                    (kind == SubqueryKind.EXISTS || kind == SubqueryKind.PATTERN)
+                            && query.parts().size() == 1
+                            && clauses.size() == 1;
+            return tests && clauses.getFirst() instanceof Clause.Match match && !match.optional()
+                    ? match
+                    : null;
+        }
+    }
 
     /** What a subquery returns. */
     enum SubqueryKind {

@@ -1,12 +1,14 @@
 package dev.hedgerow.cypher.join;
 
+import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
+import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Execution;
-import dev.hedgerow.cypher.operator.Hop;
 import dev.hedgerow.cypher.operator.Labels;
 import dev.hedgerow.cypher.value.Budget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the relationships between two nodes. It searches the shorter adjacency list, or hashes the
@@ -68,11 +70,11 @@ final class Connections {
         }
     }
 
-    Connections(Hop hop, Execution execution) {
-        RelationshipSet set = execution.graph().relationships(Labels.predicate(hop.types()));
+    Connections(@Nullable LabelExpression types, Direction direction, Execution execution) {
+        RelationshipSet set = execution.graph().relationships(Labels.predicate(types));
         this.budget = execution.budget();
-        this.source = new Side(set.neighbours(hop.direction()));
-        this.target = new Side(set.neighbours(hop.direction().reversed()));
+        this.source = new Side(set.neighbours(direction));
+        this.target = new Side(set.neighbours(direction.reversed()));
         this.searched = source;
     }
 

@@ -31,7 +31,7 @@ public record ExpandInto(Hop hop, Slot to) implements Step {
 
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
-        var connections = new Connections(hop, execution);
+        var connections = new Connections(hop.types(), hop.direction(), execution);
         var sourceRuns = new Runs();
         var targetRuns = new Runs();
         boolean isWritable = execution.graph().writer().isPresent();

@@ -58,7 +58,7 @@ public record Intersect(Hop first, Hop second, Slot to, boolean areDifferent) im
         Side(Hop hop, Execution execution) {
             this.hop = hop;
             this.cursor = hop.cursor(execution.graph());
-            this.connections = new Connections(hop, execution);
+            this.connections = new Connections(hop.types(), hop.direction(), execution);
         }
 
         void move(Batch in, int row) {

@@ -3,10 +3,8 @@ package dev.hedgerow.cypher.optimizer;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
-import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
-import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.operator.RangeKind;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Conjunct;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
@@ -262,12 +260,9 @@ final class AccessPaths {
 
     /** The access through a conjunct like {@code EXISTS { (n)-->(:Town {id: 5}) }}, or null. */
     private @Nullable Access semiJoin(Conjunct conjunct, String variable) {
-        if (!(conjunct.expression() instanceof Subquery(SubqueryKind kind, Query query, _))
-                || (kind != SubqueryKind.EXISTS && kind != SubqueryKind.PATTERN)
-                || query.parts().size() > 1
-                || query.parts().getFirst().clauses().size() > 1
-                || !(query.parts().getFirst().clauses().getFirst() instanceof Match match)
-                || match.optional()
+        Match match =
+                conjunct.expression() instanceof Subquery subquery ? subquery.existing() : null;
+        if (match == null
                 || !graph.nodes().containsKey(variable)
                 || match.patterns().stream()
                         .flatMap(each -> each.nodes().stream())

@@ -27,10 +27,12 @@ import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.LabelExpression;
+import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.join.Connected;
 import dev.hedgerow.cypher.optimizer.ReferencedVariables;
 import dev.hedgerow.cypher.predicate.EntityProperty;
 import dev.hedgerow.cypher.predicate.OperatorCompiler;
@@ -299,6 +301,9 @@ final class ExpressionCompiler {
 
     private Evaluator unary(UnaryOperation operation, Scope scope, BitSet reads) {
         Evaluator operand = compile(operation.operand(), scope, reads);
+        if (operation.operator() == UnaryOperator.NOT && operand instanceof Connected connected) {
+            return connected.negated();
+        }
         return switch (operation.operator()) {
             case IS_NULL -> (x, batch, row) -> operand.value(x, batch, row) == null;
             case IS_NOT_NULL -> (x, batch, row) -> operand.value(x, batch, row) != null;

@@ -1,8 +1,12 @@
 package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression.PatternComprehension;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
+import dev.hedgerow.cypher.ast.Pattern;
+import dev.hedgerow.cypher.ast.Pattern.NodePattern;
+import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
@@ -10,11 +14,14 @@ import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SubqueryRun;
+import dev.hedgerow.cypher.join.Connected;
 import dev.hedgerow.cypher.optimizer.Demand;
 import dev.hedgerow.cypher.value.ListValue;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Translates subqueries in expressions. */
 final class SubqueryCompiler {
@@ -27,6 +34,11 @@ final class SubqueryCompiler {
     }
 
     Evaluator compile(Subquery subquery, Scope scope, BitSet reads) {
+        Connected connected = connected(subquery, scope);
+        if (connected != null) {
+            reads.or(SlotBits.of(connected.from(), connected.to()));
+            return connected;
+        }
         QueryPlan plan =
                 switch (subquery.kind()) {
                     case EXISTS, PATTERN ->
@@ -46,6 +58,38 @@ final class SubqueryCompiler {
             case COUNT -> count(plan, index);
             case COLLECT -> collect(plan, index);
         };
+    }
+
+    /** The evaluator for a test of one plain relationship between two known nodes; else null. */
+    private @Nullable Connected connected(Subquery subquery, Scope scope) {
+        Match match = subquery.existing();
+        if (match == null || match.where() != null || match.patterns().size() > 1) {
+            return null;
+        }
+        Pattern pattern = match.patterns().getFirst();
+        if (!pattern.isSimple()
+                || pattern.isSelected()
+                || pattern.where() != null
+                || pattern.mode() != Pattern.Mode.TRAIL) {
+            return null;
+        }
+        RelationshipPattern link = pattern.relationships().getFirst();
+        Slot from = bareNode(pattern.nodes().getFirst(), scope);
+        Slot to = bareNode(pattern.nodes().getLast(), scope);
+        boolean isPlain =
+                link.length() == null
+                        && link.properties() == null
+                        && link.where() == null
+                        && !scope.contains(link.variable());
+        return isPlain && from != null && to != null
+                ? new Connected(from, to, link.types(), link.direction(), true, context.constant())
+                : null;
+    }
+
+    private static @Nullable Slot bareNode(NodePattern node, Scope scope) {
+        Slot slot = scope.find(node.variable());
+        boolean isBare = node.labels() == null && node.properties() == null && node.where() == null;
+        return isBare && slot != null && slot.kind() == Slot.Kind.NODE ? slot : null;
     }
 
     /** A query that returns the result of the comprehension. */

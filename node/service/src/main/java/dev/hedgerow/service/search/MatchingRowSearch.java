@@ -71,7 +71,8 @@ public final class MatchingRowSearch {
         var nodes = new ArrayList<EntityKey>();
         do {
             var request =
-                    new RowSearch.FindRequest(type.name(), change.where(), view.address(), after, PAGE);
+                    new RowSearch.FindRequest(
+                            type.name(), change.where(), view.address(), after, PAGE);
             RowSearch.Found found = RowSearch.search(view, "", request);
             found.nodes().forEach(node -> rows.add(row(change, node)));
             found.nodes().forEach(node -> nodes.add(node.entity()));
@@ -82,9 +83,9 @@ public final class MatchingRowSearch {
         if (few) {
             entities.addAll(nodes);
         }
-        
-            Optional<ReadSet.Search> search = few ? search(type, change.where()) : Optional.empty();
-            search.ifPresentOrElse(searches::add, () -> types.add(type.name()));
+
+        Optional<ReadSet.Search> search = few ? search(type, change.where()) : Optional.empty();
+        search.ifPresentOrElse(searches::add, () -> types.add(type.name()));
     }
 
     /** Empty unless the condition is one value of one property of nodes. */
