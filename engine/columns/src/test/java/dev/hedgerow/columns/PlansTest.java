@@ -63,6 +63,7 @@ class PlansTest {
     private final Environment environment = Environment.system();
     private final Cypher cypher = new Cypher(environment);
     private Store store;
+    private GraphVersion version;
     private GraphData data;
 
     /** Each member follows the next one, the one after that, and two far ones. */
@@ -92,13 +93,13 @@ class PlansTest {
         var rows =
                 JsonLines.of(new ByteArrayInputStream(bytes), "plans.jsonl", OptionalLong.empty());
         graph.load(LoadRequest.of("main", List.of(rows), "ann")).orThrow();
-        data =
+        version =
                 new GraphVersions(environment.clock(), 64 << 20)
                         .get(
                                 graph,
                                 ViewAddress.MAIN,
-                                environment.clock().deadline(Duration.ofMinutes(1)))
-                        .data();
+                                environment.clock().deadline(Duration.ofMinutes(1)));
+        data = version.data();
     }
 
     @AfterAll
@@ -154,17 +155,22 @@ class PlansTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    zone maps skip chunks | MATCH (m:Member {serial: 5000}) RETURN m.id | 1024
-                    an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
-                    and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
+                                zone maps skip chunks | MATCH (m:Member {serial: 5000}) RETURN m.id | 1024
+                                an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                                and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
+                                of several types too | MATCH (n) RETURN n.id ORDER BY n.id DESC LIMIT 5 | 64
+                    and through an outer join | MATCH (m:Member) OPTIONAL MATCH (m)-[:LIVES_IN]->(t) RETURN t.id ORDER BY m.joined LIMIT 5 | 64
+                    from a key on | MATCH (m:Member) WHERE m.joined < 5000 OR (m.joined = 5000 AND m.phone < 5) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                    a path stops at a relationship that fails | MATCH p = (:Member {id: 1})-[:FOLLOWS*]->(m) WHERE all(r IN relationships(p) WHERE r.since < 200000) RETURN count(DISTINCT m) | 100
+                    each side of an OR is sought | MATCH (a:Member)-[:FOLLOWS]->(b:Member) WHERE a.id = 77 OR b.id = 77 RETURN a.id, b.id | 20
                     a join on a value scans once | UNWIND $rows AS p MATCH (m:Member {phone: p}) RETURN m.id | 10000
-                    also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
-                    a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
-                    degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
-                    also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
-                    counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
-                    triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
-                    distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
+                                also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
+                                a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
+                                degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
+                                also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
+                                counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
+                                triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
+                                distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
                     """)
     void noStepReturnsMoreRowsThanNecessary(String rule, String query, long rows) {
         assertThat(widest(query)).as(rule).isLessThanOrEqualTo(rows);
@@ -187,10 +193,38 @@ class PlansTest {
                 "MATCH (m:Member)-[:LIVES_IN]->(:Town {id: 7}) MATCH (m)-[:FOLLOWS]->() WHERE 1 / m.serial < 0 AND m.id < 5 RETURN m",
                 "MATCH (m:Member {id: 0})-[:LIVES_IN]->(t) WHERE t.id > 0 MATCH (m)-[:FOLLOWS]->() WHERE 1 / m.serial < 0 RETURN m",
                 "MATCH (m:Member {id: 0})-[:LIVES_IN]->(t) WHERE t.id > 0 WITH m WHERE 1 / m.serial < 0 RETURN m",
-                "MATCH (m:Member) WHERE m.phone < 0 AND m.joined > 1 / 0 RETURN m"
+                "MATCH (m:Member) WHERE m.phone < 0 AND m.joined > 1 / 0 RETURN m",
+                "UNWIND range(1, 200) AS i MATCH (m:Member) WHERE m.serial >= i AND -100 / m.serial = i RETURN m",
+                "MATCH (a:Member) WHERE a.id < 50 AND (a)-[:LIVES_IN]->(:Town {id: 7}) OR a.id < 0 WITH a MATCH (m:Member) WHERE m.phone = -100 / a.serial RETURN m",
+                "MATCH (m:Member) WITH m WHERE $mail = '' WITH m WHERE m.phone = date($mail).day RETURN m",
+                "MATCH (m:Member) WITH m WHERE $mail = '' WITH m WHERE m.phone IN $mail RETURN m"
             })
     void predicateThatCanFailStaysBehindItsGuard(String query) {
         assertThat(rows(query)).isEmpty();
+    }
+
+    @Test
+    void predicateDoesNotMoveToADeletedNode() {
+        String query =
+                """
+                MATCH (a:Member) WHERE a.id IN [70, 71] FOREACH (_ IN CASE WHEN a.id = 70 THEN [1] ELSE [] END | DETACH DELETE a)
+                WITH a MATCH (a)-[:LIVES_IN]->(t) WITH a, t WHERE a.phone > 0 RETURN count(*)
+                """;
+        GraphData writable = new WritableVersion(version, environment).data();
+        assertThat(TestEngine.run(cypher.prepare(query, data), writable, Map.of()).rows())
+                .containsExactly(List.of(1L));
+    }
+
+    @Test
+    void hashJoinKeepsNoKeys() {
+        var query =
+                cypher.prepare(
+                        "UNWIND $rows AS p MATCH (m:Member) WHERE m.mail + '%s' = toString(p) RETURN m.id"
+                                .formatted("x".repeat(8_000)),
+                        data);
+
+        assertThat(query.plan()).extracting(List::getFirst).contains("HashJoin");
+        assertThat(TestEngine.run(query, data, PARAMETERS).rows()).isEmpty();
     }
 
     private List<List<@Nullable Object>> inParallel(String query, IdleCpus cpus, int limit) {

@@ -17,7 +17,7 @@ public final class ValueSizes {
     public static long of(@Nullable Object value) {
         // a switch over types is slow for the most frequent ones
         if (value instanceof String text) {
-            return REFERENCE + 2 * OBJECT + text.length();
+            return REFERENCE + 2L * OBJECT + text.length();
         }
         if (value instanceof Long) {
             return REFERENCE + OBJECT;

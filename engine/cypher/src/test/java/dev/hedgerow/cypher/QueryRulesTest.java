@@ -152,6 +152,19 @@ class QueryRulesTest {
         assertThat(TestEngine.rows(graph(), query).getFirst()).containsExactly(true);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    UNWIND [1, 2, 3] AS x WITH x + 1 AS x WHERE x + 1 = 3 RETURN x | 2
+                    WITH {id: 1} AS a, {id: 2} AS b WITH b AS a, a.id AS k WHERE a.id = 2 RETURN k | 1
+                    UNWIND [1, 2] AS x WITH -x AS x ORDER BY -x LIMIT 1 RETURN x | -1
+                    """)
+    void columnHidesTheVariableInAnExpressionThatIsAlsoProjected(String query, long expected) {
+        assertThat(TestEngine.rows(graph(), query)).containsExactly(List.of(expected));
+    }
+
     @Test
     void integerBeyond64BitsIsReferredToParameters() {
         assertThatThrownBy(() -> TestEngine.rows(graph(), "RETURN 18446744073709551615"))

@@ -46,7 +46,6 @@ final class ModulesTest {
                             Set.of(
                                     "kernel",
                                     "store",
-                                    "files",
                                     "schema",
                                     "graph",
                                     "operations",

@@ -44,6 +44,7 @@ public final class Paged<T> {
     }
 
     /** Whether another list has the same object at an index. It reads no file. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean shares(Paged<T> other, int index) {
         return index < size
                 && index < other.size

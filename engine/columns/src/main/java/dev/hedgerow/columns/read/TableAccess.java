@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The access paths of one table: key, sorted indexes, and a scan with zone maps.
@@ -71,7 +72,8 @@ record TableAccess(EntityTable table, long base) {
                 : scan(bounds, account);
     }
 
-    Cursor ordered(String property, ValueRange range, boolean descending, ResourceAccount account) {
+    @Nullable Cursor ordered(
+            String property, ValueRange range, boolean descending, ResourceAccount account) {
         Column column = Objects.requireNonNull(table.column(property));
         SortedRows index = column.index().rows(column, account);
         return index == null ? null : read(index.span(range), descending);

@@ -100,6 +100,10 @@ final class JoinQuery implements GeneratedQuery {
         String inner =
                 ":" + (choices.oneIn(8) ? "R|S" : !same ? "S" : type.equals("A") ? "R" : "T");
         if (same && choices.oneIn(5)) {
+            if (choices.oneIn(3)) {
+                inner = "p" + names + inner;
+                joins.add("all(e IN p%d WHERE %s)".formatted(names++, bound("e.since")));
+            }
             inner +=
                     choices.of(
                             isSmall
@@ -166,7 +170,9 @@ final class JoinQuery implements GeneratedQuery {
         return switch (choices.below(10)) {
             case 0 ->
                     "(%s OR %s)"
-                            .formatted(bound(node + "." + number()), bound(node + "." + number()));
+                            .formatted(
+                                    bound(node + "." + number()),
+                                    bound((choices.oneIn(2) ? node : anyNode()) + "." + number()));
             case 1 ->
                     "%s.t %s '%s'"
                             .formatted(

@@ -60,8 +60,8 @@ class RewriteMutantsTest {
                             "cypher.plan.AggregationPlanner", "&& isMatched(counted, steps)", ""),
                     new Mutant(
                             "cypher.plan.MatchPlanner",
-                            "inner.steps().add(new Distinct(List.of(node)));",
-                            ""),
+                            "new QueryPlan(parts, true,",
+                            "new QueryPlan(parts, false,"),
                     new Mutant("cypher.plan.MatchPlanner", "if (!used.isEmpty())", "if (false)"),
                     new Mutant(
                             "cypher.plan.ParallelPlanner",

@@ -87,11 +87,22 @@ public record Projection(
                     }
                     for (Item item : items) {
                         if (item.expression().equals(each)
-                                && !(each instanceof Expression.Literal)) {
+                                && !(each instanceof Expression.Literal)
+                                && ExpressionTree.outerVariables(each).stream()
+                                        .noneMatch(this::hides)) {
                             return new Expression.Variable(item.name(), item.position());
                         }
                     }
                     return kept.test(each) ? each : null;
                 });
+    }
+
+    /** Whether a column gives a variable's name to another value. */
+    private boolean hides(String name) {
+        return items.stream()
+                .anyMatch(each ->
+                        each.name().equals(name)
+                                && !(each.expression() instanceof Expression.Variable(String own, _)
+                                        && own.equals(name)));
     }
 }

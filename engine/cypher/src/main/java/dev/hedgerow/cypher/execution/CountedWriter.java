@@ -24,14 +24,26 @@ final class CountedWriter implements GraphWriter {
     private final Map<Long, Long> nodes = new HashMap<>();
     private final Map<Long, Long> relationships = new HashMap<>();
 
+    private long changes;
+
     CountedWriter(GraphWriter writer, Budget budget) {
         this.writer = writer;
         this.budget = budget;
     }
 
+    /** How many changes have been made. */
+    long changes() {
+        return changes;
+    }
+
+    private void change() {
+        changes++;
+        budget.step(STEPS);
+    }
+
     /** Counts the present state of an entity instead of the one before. */
     private void count(Map<Long, Long> entities, long number, Map<String, Object> properties) {
-        budget.step(STEPS);
+        change();
         long bytes = ENTITY + 2 * ValueSizes.of(properties);
         Long before = entities.put(number, bytes);
         budget.reserve(before == null ? bytes : bytes - before);
@@ -76,13 +88,13 @@ final class CountedWriter implements GraphWriter {
 
     @Override
     public void addLabels(long node, Set<String> labels) {
-        budget.step(STEPS);
+        change();
         writer.addLabels(node, labels);
     }
 
     @Override
     public void removeLabels(long node, Set<String> labels) {
-        budget.step(STEPS);
+        change();
         writer.removeLabels(node, labels);
     }
 

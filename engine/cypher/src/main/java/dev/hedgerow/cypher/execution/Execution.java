@@ -34,7 +34,7 @@ public final class Execution {
     private boolean hasIndexOrder = true;
     private @Nullable Batch constants;
     private @Nullable Profile profile;
-    private @Nullable GraphWriter writer;
+    private @Nullable CountedWriter writer;
 
     /** A property that the query reads. */
     public record PropertyKey(boolean ofNode, String name) {}
@@ -160,6 +160,11 @@ public final class Execution {
                                             "This graph cannot be changed with Cypher. Use 'mutate' or 'load'."));
         }
         return writer;
+    }
+
+    /** Grows with each change of the graph, so that what was read before can be known as stale. */
+    public long changes() {
+        return writer == null ? 0 : writer.changes();
     }
 
     /** The value of a parameter; fails when the request does not have it. */

@@ -7,7 +7,7 @@ import java.util.List;
  * The plan of a query or subquery.
  *
  * @param parts the parts of a union write the same slots
- * @param distinct whether equal rows of several parts are returned once
+ * @param distinct whether equal rows are returned once
  * @param columns the slots of the result, in their order
  */
 public record QueryPlan(List<Pipeline> parts, boolean distinct, List<Column> columns) {
@@ -32,7 +32,7 @@ public record QueryPlan(List<Pipeline> parts, boolean distinct, List<Column> col
 
     /** Creates the operators of all parts. */
     public Operator operator(ArgumentRow argument, Execution execution) {
-        if (parts.size() == 1) {
+        if (parts.size() == 1 && !distinct) {
             return parts.getFirst().operator(argument, execution);
         }
         List<Operator> operators =

@@ -33,9 +33,7 @@ public record Connected(
             connections = new Connections(types, direction, execution);
             execution.keepConstant(state, connections);
         }
-        if (execution.graph().writer().isPresent()) {
-            connections.forget();
-        }
+        connections.refresh(execution.changes());
         return connections;
     }
 

@@ -26,6 +26,7 @@ final class Connections {
     private final long[] relationships = new long[PAGE];
     private final long[] nodes = new long[PAGE];
     private Side searched;
+    private long changes;
     private boolean isHashed;
     private long wanted;
     private int entry;
@@ -78,10 +79,13 @@ final class Connections {
         this.searched = source;
     }
 
-    /** Must be called whenever the graph may have changed. */
-    void forget() {
-        source.forget();
-        target.forget();
+    /** Forgets the lists if {@link Execution#changes} has grown. */
+    void refresh(long now) {
+        if (now != changes) {
+            changes = now;
+            source.forget();
+            target.forget();
+        }
     }
 
     /** About the cost of so many searches from one node, in entries of a list. */

@@ -34,14 +34,12 @@ public record ExpandInto(Hop hop, Slot to) implements Step {
         var connections = new Connections(hop.types(), hop.direction(), execution);
         var sourceRuns = new Runs();
         var targetRuns = new Runs();
-        boolean isWritable = execution.graph().writer().isPresent();
+
         return new JoinOperator(input, carried, execution) {
             @Override
             public void open() {
                 super.open();
-                if (isWritable) {
-                    connections.forget();
-                }
+                connections.refresh(execution.changes());
             }
 
             @Override

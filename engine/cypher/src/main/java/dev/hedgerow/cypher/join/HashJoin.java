@@ -12,8 +12,11 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.execution.SubqueryRun;
+import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -24,12 +27,16 @@ import org.jspecify.annotations.Nullable;
  * row, and kept for all runs of a subquery unless the graph can change.
  *
  * @param build reads nothing of the input row
- * @param keys null for a Cartesian product. Keys match as for grouping, except null, so a later
- *     filter checks the equality of values.
+ * @param keys null for a Cartesian product. Only hashes of the keys are compared, and a key that
+ *     fails matches everything, so a later filter checks the equality, after its guards. Integers
+ *     match exactly.
  * @param results the slots of {@code build} that the join sets
  */
 public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results) implements Step {
     private static final int END = -1;
+
+    /** Stands for a key that could not be evaluated. */
+    private static final Object FAILED = "failed";
 
     /** Expressions over the rows of the build side and over those of the input. */
     public record Keys(CompiledExpression build, CompiledExpression probe) {}
@@ -72,7 +79,7 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
         private final SlotSet kept = new SlotSet(results);
         private final RowBuffer rows;
         private final Reservation memory;
-        private final boolean isWritable;
+        private long changes;
         private @Nullable ValueIds ids;
 
         /** The first row for each id of a key, and the next row with the same key for each row. */
@@ -81,21 +88,41 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
         private int[] next = {};
         private int entry;
 
+        /** The first row of the chain that follows the current one. */
+        private int later;
+
+        /** Whether the current row matches all rows, in their order. */
+        private boolean matchesAll;
+
         Probe(Operator input, SlotSet carried, Execution execution) {
             super(input, carried, execution);
             this.run = new SubqueryRun(build, execution);
             this.rows = new RowBuffer(execution, kept);
             this.memory = new Reservation(execution.budget());
-            this.isWritable = execution.graph().writer().isPresent();
         }
 
         @Override
         public void open() {
             super.open();
-            if (isWritable) {
+            if (changes != execution.changes()) {
+                changes = execution.changes();
                 ids = null;
                 rows.clear();
                 memory.clear();
+            }
+        }
+
+        /** An integer, {@link #FAILED}, or null. */
+        private @Nullable Object key(CompiledExpression expression, Batch batch, int row) {
+            try {
+                Object value = expression.evaluator().value(execution, batch, row);
+                Object key = value == null ? null : GroupKey.of(value, execution.budget());
+                return key == null || key instanceof Long ? key : (Object) (long) key.hashCode();
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.CYPHER_INVALID) {
+                    throw e;
+                }
+                return FAILED;
             }
         }
 
@@ -107,10 +134,7 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
                 execution.budget().batch(batch.size());
                 memory.reserve(16L * batch.size());
                 for (int row = 0; row < batch.size(); row++) {
-                    Object key =
-                            keys == null
-                                    ? (Object) 0L
-                                    : keys.build().evaluator().value(execution, batch, row);
+                    Object key = keys == null ? (Object) 0L : key(keys.build(), batch, row);
                     if (key != null) {
                         idOfRow =
                                 rows.size() < idOfRow.length
@@ -140,17 +164,27 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
             if (ids.size() == 0) {
                 return false;
             }
-            int id =
-                    keys == null ? 0 : ids.find(keys.probe().evaluator().value(execution, in, row));
-            entry = id < 0 ? END : first[id];
-            return id >= 0;
+            Object key = keys == null ? (Object) 0L : key(keys.probe(), in, row);
+            matchesAll = FAILED.equals(key);
+            entry = matchesAll ? 0 : chain(ids.find(key));
+            later = matchesAll || key == null ? END : chain(ids.find(FAILED));
+            return true;
+        }
+
+        private int chain(int id) {
+            return id < 0 ? END : first[id];
         }
 
         @Override
         protected int fill(Batch in, int row, Batch out, int from) {
             int size = from;
-            for (; entry != END && size < out.capacity(); entry = next[entry]) {
+            while (size < out.capacity() && (entry != END || later != END)) {
+                if (entry == END) {
+                    entry = later;
+                    later = END;
+                }
                 kept.copy(rows.batch(entry), RowBuffer.row(entry), out, size++);
+                entry = !matchesAll ? next[entry] : entry + 1 < rows.size() ? entry + 1 : END;
             }
             return size;
         }

@@ -77,7 +77,7 @@ public record Intersect(Hop first, Hop second, Slot to, boolean areDifferent) im
     private final class CommonNeighbours extends JoinOperator {
         private final Side left;
         private final Side right;
-        private final boolean isWritable;
+
         private final long[] relationships = new long[PAGE];
         private final long[] nodes = new long[PAGE];
         private Side read;
@@ -90,7 +90,7 @@ public record Intersect(Hop first, Hop second, Slot to, boolean areDifferent) im
             super(input, carried, execution);
             this.left = new Side(first, execution);
             this.right = new Side(second, execution);
-            this.isWritable = execution.graph().writer().isPresent();
+
             this.read = left;
             this.probed = right;
         }
@@ -98,10 +98,8 @@ public record Intersect(Hop first, Hop second, Slot to, boolean areDifferent) im
         @Override
         public void open() {
             super.open();
-            if (isWritable) {
-                left.connections.forget();
-                right.connections.forget();
-            }
+            left.connections.refresh(execution.changes());
+            right.connections.refresh(execution.changes());
         }
 
         @Override

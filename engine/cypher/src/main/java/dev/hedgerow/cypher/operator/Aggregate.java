@@ -5,7 +5,6 @@ import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.GroupTable;
-import dev.hedgerow.cypher.execution.GroupTable.Key;
 import dev.hedgerow.cypher.execution.Operator;
 import dev.hedgerow.cypher.execution.RowBuffer;
 import dev.hedgerow.cypher.execution.Slot;
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param isPartial whether a later step aggregates again, so that a group can be returned several
  *     times and the memory is bounded
  */
-public record Aggregate(List<Key> keys, List<Call> calls, @Nullable Slot weight, boolean isPartial)
+public record Aggregate(
+        List<GroupTable.Key> keys, List<Call> calls, @Nullable Slot weight, boolean isPartial)
         implements Step {
     private static final int PARTIAL_GROUPS_MAX = 1 << 18;
 
@@ -67,7 +67,7 @@ public record Aggregate(List<Key> keys, List<Call> calls, @Nullable Slot weight,
                     .filter(Objects::nonNull)
                     .forEach(each -> reads.or(each.reads()));
         }
-        for (Key key : keys) {
+        for (GroupTable.Key key : keys) {
             reads.or(key.expression() == null ? SlotBits.of(key.slot()) : key.expression().reads());
         }
         return reads;
@@ -92,7 +92,7 @@ public record Aggregate(List<Key> keys, List<Call> calls, @Nullable Slot weight,
         String names = calls.stream().map(Call::name).collect(Collectors.joining(", "));
         String by =
                 keys.stream()
-                        .map(Key::expression)
+                        .map(GroupTable.Key::expression)
                         .filter(Objects::nonNull)
                         .map(CompiledExpression::text)
                         .collect(Collectors.joining(", "));
@@ -124,7 +124,7 @@ public record Aggregate(List<Key> keys, List<Call> calls, @Nullable Slot weight,
             this.step = step;
             this.input = input;
             this.execution = execution;
-            this.keys = new SlotSet(step.keys().stream().map(Key::slot).toList());
+            this.keys = new SlotSet(step.keys().stream().map(GroupTable.Key::slot).toList());
             this.table = new GroupTable(step.keys(), execution);
             this.first = new RowBuffer(execution, keys);
             this.out = execution.batch();

@@ -1,10 +1,15 @@
 package dev.hedgerow.cypher.optimizer;
 
 import dev.hedgerow.cypher.EntitySet;
+import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Clause.Match;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
+import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
+import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.operator.RangeKind;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Conjunct;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
@@ -38,12 +43,15 @@ final class AccessPaths {
      */
     private static final double SCAN = 2_000;
 
+    /** Larger graphs are not planned again for each side of an {@code OR}. */
+    private static final int SPLIT_MAX = 9;
+
     private final QueryGraph graph;
     private final Statistics statistics;
     private final Cardinalities cardinalities;
     private final Map<String, List<Restriction>> restrictions = new HashMap<>();
     private final Map<List<Object>, Optional<Access>> cheapest = new HashMap<>();
-    private final Map<Conjunct, Double> shares = new IdentityHashMap<>();
+    private final IdentityHashMap<Conjunct, Double> shares = new IdentityHashMap<>();
 
     /**
      * A way to bind a variable, for one input row.
@@ -82,9 +90,12 @@ final class AccessPaths {
 
     private void addRestriction(Conjunct conjunct, String variable) {
         List<List<Bound>> bounds = Bound.implied(conjunct.expression(), variable);
-        Access semiJoin = semiJoin(conjunct, variable);
+        Access semiJoin =
+                bounds.getFirst().isEmpty() && graph.nodes().containsKey(variable)
+                        ? semiJoin(conjunct, variable)
+                        : null;
         var needs = new HashSet<String>();
-        if (semiJoin != null) {
+        if (semiJoin != null && conjunct.expression() instanceof Subquery) {
             needs.addAll(conjunct.mentions());
             needs.remove(variable);
         }
@@ -150,7 +161,8 @@ final class AccessPaths {
         for (int i = 0; i < all.size(); i++) {
             Restriction each = all.get(i);
             if (each.needs().stream().allMatch(isBound)
-                    && (isCorrelated || each.conjunct().isSelfContained())) {
+                    && (isCorrelated
+                            || (each.conjunct().isSelfContained() && each.semiJoin() == null))) {
                 usable.add(each);
                 chosen.set(i);
             }
@@ -258,47 +270,106 @@ final class AccessPaths {
         return new Access(new Move.Seek(variable, List.of(bounds), top), SEEK + 2 * rows, rows);
     }
 
-    /** The access through a conjunct like {@code EXISTS { (n)-->(:Town {id: 5}) }}, or null. */
+    /**
+     * The access through {@code EXISTS { (n)-->(:Town {id: 5}) }} or {@code n.id = 1 OR m.id = 2},
+     * or null.
+     */
     private @Nullable Access semiJoin(Conjunct conjunct, String variable) {
-        Match match =
-                conjunct.expression() instanceof Subquery subquery ? subquery.existing() : null;
+        List<Match> patterns =
+                conjunct.expression() instanceof Subquery subquery
+                        ? existing(subquery, variable)
+                        : sides(conjunct);
+        Predicate<String> isOuter =
+                name ->
+                        graph.isOuter(name)
+                                || (conjunct.expression() instanceof Subquery
+                                        && !name.equals(variable)
+                                        && graph.introduced().contains(name));
+        double cost = 0;
+        double rows = 0;
+        for (Match pattern : patterns) {
+            var inner = new QueryGraph(List.of(pattern), isOuter);
+            if (!inner.links().stream().allMatch(Link::isSingle)
+                    || !inner.conjuncts().stream()
+                            .allMatch(each -> inner.cannotFail(each.expression()))) {
+                return null;
+            }
+            JoinOrder.Plan plan = JoinOrder.of(inner, statistics, Demand.ROWS, 1);
+            cost += plan.cost() + 3 * plan.rows();
+            rows += plan.rows();
+        }
+        return patterns.isEmpty()
+                ? null
+                : new Access(
+                        new Move.SemiJoin(variable, patterns),
+                        cost,
+                        Math.min(rows, cardinalities.size(variable)));
+    }
+
+    private List<Match> existing(Subquery subquery, String variable) {
+        Match match = subquery.existing();
         if (match == null
-                || !graph.nodes().containsKey(variable)
                 || match.patterns().stream()
                         .flatMap(each -> each.nodes().stream())
                         .noneMatch(each -> each.variable().equals(variable))) {
-            return null;
+            return List.of();
         }
-        var node =
-                new NodePattern(
-                        variable, graph.nodes().get(variable), null, null, match.position());
         var patterns = new ArrayList<>(match.patterns());
-        patterns.add(
-                new Pattern(
-                        null,
-                        List.of(node),
-                        List.of(),
-                        Pattern.Selector.ALL,
-                        Pattern.Mode.TRAIL,
-                        null,
-                        match.position()));
-        var labelled = new Match(false, patterns, match.where(), match.position());
-        var inner =
-                new QueryGraph(
-                        List.of(labelled),
-                        name ->
-                                !name.equals(variable)
-                                        && (graph.introduced().contains(name)
-                                                || graph.isOuter(name)));
-        if (!inner.links().stream().allMatch(Link::isSingle)
-                || !inner.conjuncts().stream()
-                        .allMatch(each -> inner.cannotFail(each.expression()))) {
-            return null;
+        patterns.add(pattern(List.of(variable), List.of()));
+        return List.of(new Match(false, patterns, match.where(), match.position()));
+    }
+
+    /**
+     * The bare graph with each side of a disjunction. Its relationships may repeat, which only adds
+     * matches.
+     */
+    private List<Match> sides(Conjunct conjunct) {
+        if (!(conjunct.expression()
+                        instanceof
+                        BinaryOperation(
+                                var operator,
+                                Expression left,
+                                Expression right,
+                                Position at))
+                || operator != BinaryOperator.OR
+                || conjunct.mentions().size() < 2
+                || Stream.of(left, right)
+                        .anyMatch(each ->
+                                ReferencedVariables.among(each, graph.introduced()).size() != 1)
+                || graph.links().size() + graph.nodes().size() > SPLIT_MAX
+                || !graph.links().stream().allMatch(Link::isSingle)
+                || graph.patterns().stream().anyMatch(each -> each.path() != null)) {
+            return List.of();
         }
-        JoinOrder.Plan plan = JoinOrder.of(inner, statistics, Demand.ROWS, 1);
-        return new Access(
-                new Move.SemiJoin(variable, labelled),
-                plan.cost() + 3 * plan.rows(),
-                Math.min(plan.rows(), cardinalities.size(variable)));
+        var patterns = new ArrayList<Pattern>();
+        graph.nodes().keySet().forEach(node -> patterns.add(pattern(List.of(node), List.of())));
+        for (Link link : graph.links()) {
+            var bare =
+                    new RelationshipPattern(
+                            link.variable(),
+                            link.relationship().types(),
+                            null,
+                            null,
+                            link.relationship().direction(),
+                            null,
+                            at);
+            patterns.add(pattern(List.of(link.left(), link.right()), List.of(bare)));
+        }
+        return List.of(new Match(false, patterns, left, at), new Match(false, patterns, right, at));
+    }
+
+    private Pattern pattern(List<String> nodes, List<RelationshipPattern> relationships) {
+        return new Pattern(
+                null,
+                nodes.stream()
+                        .map(each ->
+                                new NodePattern(
+                                        each, graph.nodes().get(each), null, null, Position.START))
+                        .toList(),
+                relationships,
+                Pattern.Selector.ALL,
+                Pattern.Mode.WALK,
+                null,
+                Position.START);
     }
 }

@@ -87,6 +87,20 @@ public record Bound(String property, RangeKind kind, Expression value) {
 
     private static List<List<Bound>> or(List<List<Bound>> left, List<List<Bound>> right) {
         List<List<Bound>> all = Stream.concat(left.stream(), right.stream()).toList();
+        for (Bound strict : all.size() == 2 ? all.getFirst() : List.<Bound>of()) {
+            // keyset pagination: a < x OR (a = x AND …) is one range
+            boolean below = strict.kind == RangeKind.BELOW;
+            if ((below || strict.kind == RangeKind.ABOVE)
+                    && all.getLast()
+                            .contains(new Bound(strict.property, RangeKind.EQUAL, strict.value))) {
+                return List.of(
+                        List.of(
+                                new Bound(
+                                        strict.property,
+                                        below ? RangeKind.AT_MOST : RangeKind.AT_LEAST,
+                                        strict.value)));
+            }
+        }
         return all.size() > ALTERNATIVES_MAX || all.contains(List.<Bound>of())
                 ? List.of(List.of())
                 : all;

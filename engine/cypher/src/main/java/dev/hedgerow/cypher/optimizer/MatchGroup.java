@@ -33,7 +33,8 @@ public record MatchGroup(List<Match> matches, int end, @Nullable Set<String> kep
      */
     public static MatchGroup at(List<Clause> clauses, int first, Predicate<String> isOuter) {
         var group = new MatchGroup(List.of((Match) clauses.get(first)), first + 1, null);
-        MatchGroup longer = group;
+        MatchGroup longer =
+                first < TotalPredicates.firstDeletion(clauses.subList(0, first + 1)) ? group : null;
         while (longer != null
                 && longer.end < clauses.size()
                 && longer.matches.size() < CLAUSES_MAX) {
@@ -121,6 +122,7 @@ public record MatchGroup(List<Match> matches, int end, @Nullable Set<String> kep
                         .anyMatch(bound::contains);
         mentioned.addAll(names);
         return !(usesDropped || usesPath || capturesLocal || matchesAgain)
+                && !TotalPredicates.guardsConstants(next.where())
                 && !mentioned.contains(ReferencedVariables.ALL)
                 && !mentioned.contains(ReferencedVariables.RANDOM)
                 && Stream.concat(matches.stream(), Stream.of(next))

@@ -21,8 +21,11 @@ public sealed interface Move {
     record Seek(String variable, List<List<Bound>> alternatives, Demand.@Nullable Top order)
             implements Move {}
 
-    /** Takes the candidates of a node from the matches of an {@code EXISTS} pattern about it. */
-    record SemiJoin(String variable, Match pattern) implements Move {}
+    /**
+     * Takes the candidates of a node from the matches of other patterns: that of an {@code EXISTS},
+     * or one for each side of an {@code OR} over several variables.
+     */
+    record SemiJoin(String variable, List<Match> patterns) implements Move {}
 
     /** Matches a link from what is bound of it. */
     record Follow(Link link) implements Move {}

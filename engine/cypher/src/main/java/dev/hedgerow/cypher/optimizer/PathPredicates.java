@@ -8,7 +8,9 @@ import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Quantifier;
 import dev.hedgerow.cypher.ast.Expression.QuantifierKind;
 import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Pattern;
+import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Moves predicates into the search for shortest paths. */
+/** Moves predicates into the search for paths. */
 public final class PathPredicates {
     private PathPredicates() {}
 
@@ -46,7 +48,9 @@ public final class PathPredicates {
             List<Expression> predicates,
             Set<String> introduced) {
         if (!pattern.selector().isFunction()) {
-            return pattern.isSelected() ? absorbEnds(pattern, introduced) : pattern;
+            return pattern.isSelected()
+                    ? absorbEnds(pattern, introduced)
+                    : absorbEach(pattern, predicates, introduced);
         }
         Set<String> connected = pattern.variables().collect(Collectors.toCollection(HashSet::new));
         for (int before = 0; before < connected.size(); ) {
@@ -99,6 +103,66 @@ public final class PathPredicates {
                 pattern.selector(),
                 pattern.mode(),
                 result.where(),
+                pattern.position());
+    }
+
+    /**
+     * Moves {@code all(r IN rs WHERE …)} into a path of variable length, which then stops early.
+     */
+    private static Pattern absorbEach(
+            Pattern pattern, List<Expression> predicates, Set<String> introduced) {
+        var relationships = new ArrayList<RelationshipPattern>();
+        for (RelationshipPattern each : pattern.relationships()) {
+            var own = new Variable(each.variable(), each.position());
+            Expression where = each.where();
+            boolean isPath =
+                    each.length() != null
+                            && each.group() == null
+                            && introduced.contains(own.name());
+            for (Expression predicate :
+                    isPath && where == null ? List.copyOf(predicates) : List.<Expression>of()) {
+                if (predicate
+                                instanceof
+                                Quantifier(
+                                        var kind,
+                                        Variable element,
+                                        Expression list,
+                                        Expression condition)
+                        && kind == QuantifierKind.ALL
+                        && (list.equals(own)
+                                || (pattern.isSimple() && isOfPath(list, "relationships", pattern)))
+                        && condition != null
+                        && Set.of(element.name()).containsAll(ReferencedVariables.of(condition))
+                        && TotalPredicates.test(condition, _ -> true)
+                        && predicates.stream().noneMatch(TotalPredicates::guardsConstants)) {
+                    predicates.remove(predicate);
+                    Expression moved =
+                            ExpressionTree.replace(
+                                    condition, part -> part.equals(element) ? own : null);
+                    where =
+                            where == null
+                                    ? moved
+                                    : new BinaryOperation(
+                                            BinaryOperator.AND, where, moved, each.position());
+                }
+            }
+            relationships.add(
+                    new RelationshipPattern(
+                            own.name(),
+                            each.types(),
+                            each.properties(),
+                            where,
+                            each.direction(),
+                            each.length(),
+                            each.position()));
+        }
+        return new Pattern(
+                pattern.path(),
+                pattern.nodes(),
+                relationships,
+                pattern.selector(),
+                pattern.mode(),
+                pattern.where(),
                 pattern.position());
     }
 

@@ -45,7 +45,7 @@ public final class PredicatePushdown {
             List<Clause> clauses, Predicate<String> isOuter, Budget budget) {
         var result = new ArrayList<>(clauses);
         List<Expression> pushed = List.of();
-        for (int at = clauses.size() - 1; at >= 0; at--) {
+        for (int at = TotalPredicates.firstDeletion(clauses) - 1; at >= 0; at--) {
             budget.step(PREDICATES_MAX);
             switch (clauses.get(at)) {
                 case Clause.With with -> pushed = through(with, pushed);
@@ -125,6 +125,9 @@ public final class PredicatePushdown {
     }
 
     private static List<Expression> plus(List<Expression> pushed, Match match) {
+        if (TotalPredicates.guardsConstants(match.where())) {
+            return List.of();
+        }
         var all = new ArrayList<>(pushed);
         all.addAll(PathPredicates.conjuncts(match.where()));
         for (Pattern pattern : match.patterns()) {
@@ -148,7 +151,9 @@ public final class PredicatePushdown {
     /** The predicates on the rows before a projection. {@code SKIP} and {@code LIMIT} stop them. */
     private static List<Expression> through(Clause.With with, List<Expression> pushed) {
         Projection projection = with.projection();
-        if (projection.skip() != null || projection.limit() != null) {
+        if (projection.skip() != null
+                || projection.limit() != null
+                || TotalPredicates.guardsConstants(with.where())) {
             return List.of();
         }
         Stream<Expression> own =

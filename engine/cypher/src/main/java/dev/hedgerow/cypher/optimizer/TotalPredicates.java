@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.optimizer;
 
 import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
@@ -13,6 +14,7 @@ import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionTree;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes predicates that cannot fail, whatever the row is. Only these may be evaluated earlier
@@ -47,6 +49,29 @@ final class TotalPredicates {
                                                 : isConstant(right));
                         default -> false;
                     };
+            default -> false;
+        };
+    }
+
+    /** Whether a predicate has a part like {@code $day <> ''}, which may guard later constants. */
+    static boolean guardsConstants(@Nullable Expression where) {
+        return PathPredicates.conjuncts(where).stream()
+                .anyMatch(each -> ReferencedVariables.of(each).isEmpty());
+    }
+
+    /** The index of the first clause after which reading a property can fail, or the size. */
+    static int firstDeletion(List<Clause> clauses) {
+        return (int) clauses.stream().takeWhile(each -> !deletes(each)).count();
+    }
+
+    private static boolean deletes(Clause clause) {
+        return switch (clause) {
+            case Clause.Delete _ -> true;
+            case Clause.Foreach loop -> loop.clauses().stream().anyMatch(TotalPredicates::deletes);
+            case Clause.CallSubquery call ->
+                    call.query().parts().stream()
+                            .flatMap(each -> each.clauses().stream())
+                            .anyMatch(TotalPredicates::deletes);
             default -> false;
         };
     }

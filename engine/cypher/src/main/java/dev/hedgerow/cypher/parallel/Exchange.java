@@ -172,8 +172,11 @@ public record Exchange(MorselScan scan, QueryPlan lane, int rows) implements Ste
                     own.await(version);
                 } else if (!queue.isFirst(morsel)) {
                     hasFailed = !own.buffer(morsel);
-                } else if (own.next(morsel) instanceof Batch batch) {
-                    return batch;
+                } else {
+                    Batch batch = own.next(morsel);
+                    if (batch != null) {
+                        return batch;
+                    }
                 }
             }
         }

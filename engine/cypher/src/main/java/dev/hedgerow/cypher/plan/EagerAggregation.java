@@ -96,6 +96,13 @@ final class EagerAggregation {
         boolean expands = false;
         while (!steps.isEmpty() && isPerRow(steps.getLast())) {
             Step step = steps.removeLast();
+            if (step instanceof Project project
+                    && !live.intersects(step.writes())
+                    && project.assignments().stream()
+                            .allMatch(each ->
+                                    each.expression().evaluator() instanceof PathEvaluator)) {
+                continue;
+            }
             Double estimate = context.estimate(step);
             boolean isFiltered =
                     !rewritten.isEmpty() && rewritten.element().step() instanceof Filter;

@@ -17,10 +17,11 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.join.HashJoin;
 import dev.hedgerow.cypher.operator.Apply;
-import dev.hedgerow.cypher.operator.Distinct;
 import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.EntityScan.CompiledBound;
 import dev.hedgerow.cypher.operator.Filter;
+import dev.hedgerow.cypher.operator.Project;
+import dev.hedgerow.cypher.operator.SlotAssignment;
 import dev.hedgerow.cypher.operator.UsedRelationships;
 import dev.hedgerow.cypher.operator.ValueToEntity;
 import dev.hedgerow.cypher.optimizer.Demand;
@@ -30,6 +31,7 @@ import dev.hedgerow.cypher.optimizer.QueryGraph;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Conjunct;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -176,8 +178,7 @@ final class MatchPlanner {
                                         graph.nodes().get(node)),
                                 rows);
                 case Move.Seek seek -> context.add(bindings.steps(), seek(seek), rows);
-                case Move.SemiJoin semiJoin ->
-                        context.add(bindings.steps(), semiJoin(semiJoin), rows);
+                case Move.SemiJoin semiJoin -> semiJoin(semiJoin, rows);
                 case Move.HashJoin join -> hashJoin(join, rows);
                 case Move.Follow(Link link) -> {
                     Link closing =
@@ -233,19 +234,30 @@ final class MatchPlanner {
                                 .anyMatch(each -> entities.isIndexed(each.property())));
     }
 
-    private Step semiJoin(Move.SemiJoin join) {
-        Plan inner =
-                plan(
-                        context,
-                        expressions,
-                        List.of(join.pattern()),
-                        bindings.scope().imported(),
-                        Demand.ROWS);
-        Slot node = inner.scope().slot(join.variable());
-        inner.steps().add(new Distinct(List.of(node)));
-        bindings.bind(join.variable(), node);
-        return new Apply(
-                inner.subplan(context, List.of(join.variable())), false, true, List.of(node));
+    private void semiJoin(Move.SemiJoin join, double rows) {
+        double input = context.rows();
+        Slot found = context.slot(Slot.Kind.VALUE);
+        var parts = new ArrayList<Pipeline>();
+        for (Match pattern : join.patterns()) {
+            context.setRows(input);
+            Plan inner =
+                    plan(
+                            context,
+                            expressions,
+                            List.of(pattern),
+                            bindings.scope().imported(),
+                            Demand.ROWS);
+            CompiledExpression node =
+                    expressions.compile(
+                            new Variable(join.variable(), Position.START), inner.scope());
+            inner.steps().add(new Project(List.of(new SlotAssignment(found, node))));
+            parts.add(context.pipeline(inner.steps(), List.of(found), input));
+        }
+        var union =
+                new QueryPlan(parts, true, List.of(new QueryPlan.Column(join.variable(), found)));
+        context.add(bindings.steps(), new Apply(union, false, true, List.of(found)), rows);
+        bindings.steps()
+                .add(new ValueToEntity(found, bindings.introduce(join.variable(), Slot.Kind.NODE)));
     }
 
     private void hashJoin(Move.HashJoin join, double rows) {

@@ -38,7 +38,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Plans queries clause by clause. */
 public final class QueryPlanner {
@@ -91,7 +90,7 @@ public final class QueryPlanner {
         Slot weight =
                 new EagerAggregation(context, demand, demand == Demand.Kind.COUNTS)
                         .rewrite(part.steps(), SlotBits.NONE);
-        List<Slot> outputs = Stream.ofNullable(weight).toList();
+        List<Slot> outputs = weight == null ? List.of() : List.of(weight);
         context.setRows(input);
         return new QueryPlan(
                 List.of(context.pipeline(part.steps(), outputs, input)),
@@ -141,7 +140,7 @@ public final class QueryPlanner {
                             : part.steps();
             pipelines.add(context.pipeline(steps, outputs, input));
         }
-        return new QueryPlan(pipelines, query.distinct(), columns);
+        return new QueryPlan(pipelines, query.distinct() && parts.size() > 1, columns);
     }
 
     /** The steps and columns of one part of a union. */
@@ -179,8 +178,7 @@ public final class QueryPlanner {
             Clause clause = clauses.get(at);
             if (clause instanceof Match match && !match.optional()) {
                 MatchGroup group = MatchGroup.at(clauses, at, scope::mayContain);
-                Demand demand =
-                        group.end() == clauses.size() ? last : demand(clauses.get(group.end()));
+                Demand demand = group.end() == clauses.size() ? last : demand(clauses, group.end());
                 MatchPlanner.Plan plan =
                         MatchPlanner.plan(
                                 context,
@@ -208,14 +206,17 @@ public final class QueryPlanner {
                     columns = columns(scope.visible(), false, scope);
                 }
             }
-            isOrdered = false;
+            isOrdered &= clause instanceof Match;
             at++;
         }
         return new Part(steps, columns);
     }
 
-    private static Demand demand(Clause next) {
-        return switch (next) {
+    private static Demand demand(List<Clause> clauses, int next) {
+        return switch (clauses.get(next)) {
+            // an outer join keeps all rows, and their order
+            case Match match when match.optional() && next + 1 < clauses.size() ->
+                    new Demand(Demand.Kind.ROWS, Set.of(), demand(clauses, next + 1).top());
             case Clause.Return(var projection) -> Demand.of(projection);
             case Clause.With(var projection, _) -> Demand.of(projection);
             default -> Demand.ROWS;

@@ -52,11 +52,7 @@ public final class ChangePage {
         }
     }
 
-    /**
-     * Adds a change if it belongs to the page.
-     *
-     * @param type the name of the row's type
-     */
+    /** Adds a change if it belongs to the page. */
     public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
         if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
                 || selection.kind().filter(wanted -> wanted != kind).isPresent()) {

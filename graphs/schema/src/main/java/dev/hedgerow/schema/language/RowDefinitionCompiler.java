@@ -36,7 +36,7 @@ final class RowDefinitionCompiler {
      */
     RowDefinition compile(
             Token owner, boolean edge, List<PropertySyntax> properties, List<Mark> rules) {
-        List<PropertySyntax> distinct = distinct(owner, edge, properties);
+        List<PropertySyntax> distinct = distinct(owner, properties);
         List<Property> compiled = properties(distinct);
         Set<String> unreadable = new HashSet<>();
         for (PropertySyntax syntax : distinct) {
@@ -76,8 +76,7 @@ final class RowDefinitionCompiler {
     }
 
     /** The declarations with valid and unique names. Reports the others. */
-    private List<PropertySyntax> distinct(
-            Token owner, boolean edge, List<PropertySyntax> properties) {
+    private List<PropertySyntax> distinct(Token owner, List<PropertySyntax> properties) {
         var names = new Names(problems);
         if (properties.size() > PROPERTIES_MAX) {
             problems.report(owner, "a type has at most %d properties".formatted(PROPERTIES_MAX));

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Clients that change one graph with Cypher statements. */
 final class UpdateWorkload implements Workload {
@@ -34,9 +34,15 @@ final class UpdateWorkload implements Workload {
     static {
         FirstQueries.run(
                 Statement.SCHEMA,
-                IntStream.range(0, Statement.Kind.values().length)
-                        .mapToObj(i ->
-                                new Statement(Statement.Kind.values()[i], i, 1, 2, 3).request())
+                Stream.of(Statement.Kind.values())
+                        .map(kind ->
+                                new Statement(
+                                                kind,
+                                                List.of(Statement.Kind.values()).indexOf(kind),
+                                                1,
+                                                2,
+                                                3)
+                                        .request())
                         .toList());
     }
 
