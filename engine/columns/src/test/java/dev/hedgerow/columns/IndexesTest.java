@@ -159,7 +159,7 @@ class IndexesTest {
         NodeSet nodes = data.nodes(_ -> true);
         ResourceAccount little = ResourceAccount.upTo(NODES);
         assertThat(nodes.ordered("id", ValueRange.ALL, true, little)).isNull();
-        assertThat(read(nodes.seek(Map.of("i", ValueRange.point(0L)), little)))
+        assertThat(read(nodes.seek(Map.of("f", ValueRange.point(0.0)), little)))
                 .isEqualTo(read(nodes.scan()));
         var ids =
                 read(nodes.scan()).stream()

@@ -155,22 +155,23 @@ class PlansTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                                zone maps skip chunks | MATCH (m:Member {serial: 5000}) RETURN m.id | 1024
-                                an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
-                                and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
-                                of several types too | MATCH (n) RETURN n.id ORDER BY n.id DESC LIMIT 5 | 64
-                    and through an outer join | MATCH (m:Member) OPTIONAL MATCH (m)-[:LIVES_IN]->(t) RETURN t.id ORDER BY m.joined LIMIT 5 | 64
-                    from a key on | MATCH (m:Member) WHERE m.joined < 5000 OR (m.joined = 5000 AND m.phone < 5) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
-                    a path stops at a relationship that fails | MATCH p = (:Member {id: 1})-[:FOLLOWS*]->(m) WHERE all(r IN relationships(p) WHERE r.since < 200000) RETURN count(DISTINCT m) | 100
-                    each side of an OR is sought | MATCH (a:Member)-[:FOLLOWS]->(b:Member) WHERE a.id = 77 OR b.id = 77 RETURN a.id, b.id | 20
-                    a join on a value scans once | UNWIND $rows AS p MATCH (m:Member {phone: p}) RETURN m.id | 10000
-                                also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
-                                a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
-                                degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
-                                also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
-                                counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
-                                triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
-                                distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
+                                            zone maps skip chunks | MATCH (m:Member) WHERE 4999.5 < m.serial < 5000.5 RETURN m.id | 1024
+                    a scan compares integers | MATCH (m:Member {phone: 5000}) RETURN m.id | 1
+                                            an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                                            and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
+                                            of several types too | MATCH (n) RETURN n.id ORDER BY n.id DESC LIMIT 5 | 64
+                                and through an outer join | MATCH (m:Member) OPTIONAL MATCH (m)-[:LIVES_IN]->(t) RETURN t.id ORDER BY m.joined LIMIT 5 | 64
+                                from a key on | MATCH (m:Member) WHERE m.joined < 5000 OR (m.joined = 5000 AND m.phone < 5) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                                a path stops at a relationship that fails | MATCH p = (:Member {id: 1})-[:FOLLOWS*]->(m) WHERE all(r IN relationships(p) WHERE r.since < 200000) RETURN count(DISTINCT m) | 100
+                                each side of an OR is sought | MATCH (a:Member)-[:FOLLOWS]->(b:Member) WHERE a.id = 77 OR b.id = 77 RETURN a.id, b.id | 20
+                                a join on a value scans once | UNWIND $rows AS p MATCH (m:Member {phone: p}) RETURN m.id | 10000
+                                            also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
+                                            a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
+                                            degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
+                                            also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
+                                            counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
+                                            triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
+                                            distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
                     """)
     void noStepReturnsMoreRowsThanNecessary(String rule, String query, long rows) {
         assertThat(widest(query)).as(rule).isLessThanOrEqualTo(rows);

@@ -110,13 +110,17 @@ record TableAccess(EntityTable table, long base) {
                 int count = 0;
                 while (row < size && count < entities.length) {
                     int end = Math.min(size, (row | Chunk.MASK) + 1);
-                    if ((row & Chunk.MASK) == 0 && excludes(bounds, row)) {
+                    if ((row & Chunk.MASK) == 0 && !bounds.isEmpty()) {
                         account.checkpoint();
-                        row = end;
+                        row = excludes(bounds, row) ? end : row;
                     }
                     int first = row;
                     row = Math.min(end, row + entities.length - count);
+                    int before = count;
                     count = rows.scan(first, row, base, entities, count);
+                    for (Bound bound : bounds) {
+                        count = bound.column().keepWithin(bound.range(), entities, before, count);
+                    }
                 }
                 return count;
             }

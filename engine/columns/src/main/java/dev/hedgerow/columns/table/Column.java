@@ -13,6 +13,7 @@ import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.chunk.TextChunk;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.cypher.TextMatch;
+import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.Property;
 import java.nio.ByteBuffer;
@@ -165,6 +166,38 @@ public final class Column {
             }
             i = end;
         }
+    }
+
+    /**
+     * Drops integers outside of a range, before they become rows of a query. It can keep too many.
+     *
+     * @param entities from {@code from} to before {@code to} they are in one chunk
+     * @return the index after the last one that stays
+     */
+    public int keepWithin(ValueRange range, long[] entities, int from, int to) {
+        if (from == to || !type.isInteger()) {
+            return to;
+        }
+        long least =
+                range.lower() instanceof Long bound
+                        ? bound + (range.includesLower() || bound == Long.MAX_VALUE ? 0 : 1)
+                        : Long.MIN_VALUE;
+        long greatest =
+                range.upper() instanceof Long bound
+                        ? bound - (range.includesUpper() || bound == Long.MIN_VALUE ? 0 : 1)
+                        : Long.MAX_VALUE;
+        Chunk chunk = chunk((int) entities[from]);
+        int kept = from;
+        for (int i = from; i < to; i++) {
+            int place = (int) entities[i] & Chunk.MASK;
+            long value =
+                    chunk instanceof IntChunk small
+                            ? small.number(place)
+                            : ((LongChunk) chunk).number(place);
+            entities[kept] = entities[i];
+            kept += (value >= least ? 1 : 0) & (value <= greatest ? 1 : 0);
+        }
+        return kept;
     }
 
     private void readFloats(long[] entities, int count, ValueVector into) {
