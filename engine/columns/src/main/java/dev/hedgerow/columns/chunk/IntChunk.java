@@ -44,6 +44,21 @@ public final class IntChunk extends Chunk {
         return i;
     }
 
+    /** Keeps the entities with a number in a closed range, and returns the index after them. */
+    public int keepWithin(long least, long greatest, long[] entities, int from, int to) {
+        // with these bounds no difference overflows, and its sign decides without a branch
+        long low = Math.clamp(least, Integer.MIN_VALUE, Integer.MAX_VALUE + 1L);
+        long high = Math.clamp(greatest, Integer.MIN_VALUE - 1L, Integer.MAX_VALUE);
+        int kept = from;
+        for (int i = from; i < to; i++) {
+            long entity = entities[i];
+            long value = values[(int) entity & MASK];
+            entities[kept] = entity;
+            kept += (int) (~((value - low) | (high - value)) >>> 63);
+        }
+        return kept;
+    }
+
     @Override
     long arrayBytes() {
         return 4L * values.length;

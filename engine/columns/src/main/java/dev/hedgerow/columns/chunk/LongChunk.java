@@ -44,6 +44,17 @@ public final class LongChunk extends Chunk {
         return i;
     }
 
+    /** Keeps the entities with a number in a closed range, and returns the index after them. */
+    public int keepWithin(long least, long greatest, long[] entities, int from, int to) {
+        int kept = from;
+        for (int i = from; i < to; i++) {
+            long value = values[(int) entities[i] & MASK];
+            entities[kept] = entities[i];
+            kept += value >= least && value <= greatest ? 1 : 0;
+        }
+        return kept;
+    }
+
     @Override
     long arrayBytes() {
         return 8L * values.length;

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.read;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.EntityTable;
+import dev.hedgerow.columns.table.KeyLookup;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.columns.table.SortedRows;
@@ -17,14 +18,32 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The access paths of one table: key, sorted indexes, and a scan with zone maps.
- *
- * @param base is added to each row to get the number of its entity
- */
-record TableAccess(EntityTable table, long base) {
+/** The access paths of one table: key, sorted indexes, and a scan with zone maps. */
+final class TableAccess {
     /** A row from an index costs about as much as so many rows of a scan. */
     private static final int SCANNED_PER_INDEXED = 4;
+
+    private final EntityTable table;
+    private final long base;
+
+    /** Made by the first seek of a key. Threads may race, because it is immutable. */
+    private @Nullable KeyLookup keys;
+
+    /**
+     * @param base is added to each row to get the number of its entity
+     */
+    TableAccess(EntityTable table, long base) {
+        this.table = table;
+        this.base = base;
+    }
+
+    EntityTable table() {
+        return table;
+    }
+
+    long base() {
+        return base;
+    }
 
     /** Each property of the key, of an {@code @index} and of a {@code @unique} has an index. */
     boolean isIndexed(String name) {
@@ -48,8 +67,7 @@ record TableAccess(EntityTable table, long base) {
     /** Chooses the narrowest index by the exact number of its entries in the range. */
     Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
         if (table instanceof NodeTable nodes && KeyValues.isComplete(nodes.type().key(), ranges)) {
-            List<Object> key = KeyValues.of(nodes.type().key(), ranges);
-            int row = key.isEmpty() ? -1 : nodes.find(key);
+            int row = find(nodes, ranges);
             return row < 0 ? Cursor.EMPTY : Cursor.of(base | row);
         }
         var bounds = new ArrayList<Bound>();
@@ -77,6 +95,19 @@ record TableAccess(EntityTable table, long base) {
         Column column = Objects.requireNonNull(table.column(property));
         SortedRows index = column.index().rows(column, account);
         return index == null ? null : read(index.span(range), descending);
+    }
+
+    private int find(NodeTable nodes, Map<String, ValueRange> ranges) {
+        KeyLookup lookup = keys == null ? new KeyLookup(nodes) : keys;
+        keys = lookup;
+        List<Property> properties = nodes.type().key();
+        if (lookup.isInteger()
+                && ranges.getOrDefault(properties.getFirst().name(), ValueRange.ALL).point()
+                        instanceof Long key) {
+            return lookup.find(key.longValue());
+        }
+        List<Object> key = KeyValues.of(properties, ranges);
+        return key.isEmpty() ? -1 : lookup.find(key);
     }
 
     private Cursor read(SortedRows.Span span, boolean descending) {

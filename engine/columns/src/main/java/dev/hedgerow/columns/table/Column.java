@@ -187,17 +187,9 @@ public final class Column {
                         ? bound - (range.includesUpper() || bound == Long.MIN_VALUE ? 0 : 1)
                         : Long.MAX_VALUE;
         Chunk chunk = chunk((int) entities[from]);
-        int kept = from;
-        for (int i = from; i < to; i++) {
-            int place = (int) entities[i] & Chunk.MASK;
-            long value =
-                    chunk instanceof IntChunk small
-                            ? small.number(place)
-                            : ((LongChunk) chunk).number(place);
-            entities[kept] = entities[i];
-            kept += (value >= least ? 1 : 0) & (value <= greatest ? 1 : 0);
-        }
-        return kept;
+        return chunk instanceof IntChunk small
+                ? small.keepWithin(least, greatest, entities, from, to)
+                : ((LongChunk) chunk).keepWithin(least, greatest, entities, from, to);
     }
 
     private void readFloats(long[] entities, int count, ValueVector into) {

@@ -28,6 +28,11 @@ public final class KeyLookup {
         return key.size() == 1 && key.getFirst().isSimpleKey();
     }
 
+    /** Whether the key is one integer. */
+    public boolean isInteger() {
+        return identity.size() == 1 && first.type().isInteger();
+    }
+
     /** The row of the node with a number as its key, or -1. */
     public int find(long key) {
         int hash = Hashes.number(key);

@@ -92,6 +92,12 @@ public record Rows(int size, int deleted, Paged<long[]> bits) {
      * @return the index after the last number
      */
     public int scan(int from, int to, long base, long[] into, int at) {
+        if (deleted == 0) {
+            for (int row = from; row < to; row++) {
+                into[at + row - from] = base | row;
+            }
+            return at + to - from;
+        }
         int next = at;
         for (int row = from; row < to; row++) {
             into[next] = base | row;

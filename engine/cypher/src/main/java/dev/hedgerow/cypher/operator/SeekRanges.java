@@ -117,6 +117,9 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
         if (current.property() == null) {
             return current.ranges();
         }
+        if (current.ranges().isEmpty()) {
+            return Map.of(current.property(), ValueRange.point(value));
+        }
         var ranges = new LinkedHashMap<>(current.ranges());
         ranges.merge(current.property(), ValueRange.point(value), ValueRange::and);
         return ranges;
