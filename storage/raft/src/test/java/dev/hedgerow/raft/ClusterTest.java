@@ -61,9 +61,16 @@ class ClusterTest {
      * Outlasts several elections in a row, which the default timeout does not on a busy machine.
      */
     private static void write(Store store, String key, long number) {
-        var patient = TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
+        write(
+                store,
+                TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX),
+                key,
+                number);
+    }
+
+    private static void write(Store store, TransactionOptions options, String key, long number) {
         store.transact(
-                        patient,
+                        options,
                         tx -> {
                             tx.put(ROWS.key(key), Tuple.of(number));
                             return number;
@@ -166,7 +173,7 @@ class ClusterTest {
         cluster.close(2);
         long begun = cluster.environment.clock().nanos();
         assertNotReady(alone::snapshot);
-        assertNotReady(() -> write(alone, "row", 2));
+        assertNotReady(() -> write(alone, TransactionOptions.DEFAULT, "row", 2));
         assertThat(Duration.ofNanos(cluster.environment.clock().nanos() - begun))
                 .isLessThan(Duration.ofSeconds(20));
         cluster.open(1);
