@@ -16,6 +16,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.io.ByteArrayInputStream;
@@ -23,9 +24,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -52,13 +55,18 @@ class PlansTest {
             edge LIVES_IN: Member -> Town
             """;
     private static final Map<String, @Nullable Object> PARAMETERS =
-            Map.of(
-                    "mail",
-                    "m77",
-                    "ids",
-                    List.of(77L),
-                    "rows",
-                    LongStream.range(0, 200).boxed().toList());
+            new HashMap<>(
+                    Map.of(
+                            "mail",
+                            "m77",
+                            "ids",
+                            List.of(77L),
+                            "rows",
+                            LongStream.range(0, 200).boxed().toList()));
+
+    static {
+        PARAMETERS.put("none", null);
+    }
 
     private final Environment environment = Environment.system();
     private final Cypher cypher = new Cypher(environment);
@@ -108,7 +116,13 @@ class PlansTest {
     }
 
     private List<List<@Nullable Object>> rows(String query) {
-        return TestEngine.run(cypher.prepare(query, data), data, PARAMETERS).rows();
+        var deadline = environment.clock().deadline(Duration.ofMinutes(1));
+        return TestEngine.run(
+                        cypher.prepare(
+                                query, data, Set.of("none"), deadline, ResourceAccount.UNLIMITED),
+                        data,
+                        PARAMETERS)
+                .rows();
     }
 
     /** The rows of the step that returns most. */
@@ -140,6 +154,25 @@ class PlansTest {
                 "MATCH ()-[f:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE f.since >= 770000 AND f.since < 780000",
                 "MATCH (b:Member)-[:LIVES_IN]->(t) WHERE EXISTS { (:Member {mail: $mail})-[:FOLLOWS]->(b) }",
                 "MATCH (b:Member)-[:LIVES_IN]->(t), (a:Member {id: 77}) WHERE (a)-[:FOLLOWS]->(b)",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE $mail IS NULL OR a.mail = $mail",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE ($none IS NULL OR a.id IN $none) AND (a.id IN $ids OR size($ids) = 0) AND ($none IS NULL OR a.joined = $none)",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE a.mail = coalesce($mail, a.mail)",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE CASE WHEN $mail IS NULL THEN true ELSE a.mail = $mail END",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE CASE a.id WHEN 77 THEN true ELSE false END",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE coalesce(a.id = 77, false)",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE (a.id = 77) = true",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE NOT (a.id <> 77 AND a.mail <> 'none')",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE [a.id] IN [[77]]",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE [a.mail, a.serial] = [$mail, 77]",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE elementId(a) = 'Member[77]'",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE elementId(a) IN ['Member[77]', 'Member[077]', 'Town[77]', 'Member[', 77]",
+                "MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE a.id = 77 OR b.id = -1 OR t.id = -1",
+                "MATCH (x:Member {id: 77}) MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE a = x",
+                "MATCH (x:Member {id: 77}) WITH collect(x) AS xs MATCH (a:Member)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WHERE a IN xs",
+                "MATCH (x:Member {id: 77}) WITH elementId(x) AS e MATCH (a)-[:FOLLOWS]->(b)-[:LIVES_IN]->(t) WITH a, t, e WHERE elementId(a) = e",
+                "MATCH (:Member {id: 77})-[x:FOLLOWS]->() WITH collect(x) AS xs MATCH ()-[f]->(b)-[:LIVES_IN]->(t) WHERE f IN xs",
+                "MATCH (:Member {id: 77})-[x:FOLLOWS]->() WITH elementId(x) AS e MATCH ()-[f]->(b)-[:LIVES_IN]->(t) WHERE elementId(f) = e",
+                "MATCH (t:Town)<-[:LIVES_IN]-(b)<-[:FOLLOWS]-(a) WHERE ($none IS NULL OR t.id = $none) AND ($mail IS NULL OR a.mail = $mail)",
                 "UNWIND $ids AS id MATCH (t:Town)<-[:LIVES_IN]-(b)<-[:FOLLOWS]-(a:Member {id: id})"
             })
     void selectivePredicateStartsThePlanHoweverItIsWritten(String match) {
@@ -155,23 +188,24 @@ class PlansTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                                            zone maps skip chunks | MATCH (m:Member) WHERE 4999.5 < m.serial < 5000.5 RETURN m.id | 1024
+                    zone maps skip chunks | MATCH (m:Member) WHERE 4999.5 < m.serial < 5000.5 RETURN m.id | 1024
                     a scan compares integers | MATCH (m:Member {phone: 5000}) RETURN m.id | 1
-                                            an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
-                                            and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
-                                            of several types too | MATCH (n) RETURN n.id ORDER BY n.id DESC LIMIT 5 | 64
-                                and through an outer join | MATCH (m:Member) OPTIONAL MATCH (m)-[:LIVES_IN]->(t) RETURN t.id ORDER BY m.joined LIMIT 5 | 64
-                                from a key on | MATCH (m:Member) WHERE m.joined < 5000 OR (m.joined = 5000 AND m.phone < 5) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
-                                a path stops at a relationship that fails | MATCH p = (:Member {id: 1})-[:FOLLOWS*]->(m) WHERE all(r IN relationships(p) WHERE r.since < 200000) RETURN count(DISTINCT m) | 100
-                                each side of an OR is sought | MATCH (a:Member)-[:FOLLOWS]->(b:Member) WHERE a.id = 77 OR b.id = 77 RETURN a.id, b.id | 20
-                                a join on a value scans once | UNWIND $rows AS p MATCH (m:Member {phone: p}) RETURN m.id | 10000
-                                            also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
-                                            a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
-                                            degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
-                                            also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
-                                            counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
-                                            triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
-                                            distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
+                    an index gives the order | MATCH (m:Member) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                    and keeps it through a hop | MATCH (m:Member)-[:LIVES_IN]->(t) RETURN t.name, m.joined AS j ORDER BY j LIMIT 5 | 64
+                    of several types too | MATCH (n) RETURN n.id ORDER BY n.id DESC LIMIT 5 | 64
+                    and through an outer join | MATCH (m:Member) OPTIONAL MATCH (m)-[:LIVES_IN]->(t) RETURN t.id ORDER BY m.joined LIMIT 5 | 64
+                    from a key on | MATCH (m:Member) WHERE m.joined < 5000 OR (m.joined = 5000 AND m.phone < 5) RETURN m.id ORDER BY m.joined DESC LIMIT 5 | 64
+                    a path stops at a relationship that fails | MATCH p = (:Member {id: 1})-[:FOLLOWS*]->(m) WHERE all(r IN relationships(p) WHERE r.since < 200000) RETURN count(DISTINCT m) | 100
+                    each side of an OR is sought | MATCH (a:Member)-[:FOLLOWS]->(b:Member) WHERE a.id = 77 OR b.id = 77 RETURN a.id, b.id | 20
+                    and only its own matches are read | MATCH (a:Member)-[:LIVES_IN]->(t)<-[:LIVES_IN]-(b) WHERE a.id = 77 OR b.id = 78 RETURN a.id, b.id | 20
+                    a join on a value scans once | UNWIND $rows AS p MATCH (m:Member {phone: p}) RETURN m.id | 10000
+                    also between patterns | MATCH (a:Member), (b:Member) WHERE a.phone = b.serial RETURN a.id, b.id | 10000
+                    a collected list is sought | MATCH (:Town {id: 7})<--(a) WITH collect(a.id) AS ids MATCH (m:Member) WHERE m.id IN ids RETURN m.id | 10
+                    degrees are counted | MATCH (:Member)-[:FOLLOWS]->(m:Member) RETURN m.id, m.mail, count(*) | 10000
+                    also pairs of them | MATCH ()-[:FOLLOWS]->(m:Member)-[:FOLLOWS]->() RETURN count(*) | 10000
+                    counts are merged on the way | MATCH (a:Member)-[:LIVES_IN]->(:Town) MATCH (a)-[:FOLLOWS]->(b) MATCH (b)-[:FOLLOWS]->(c) MATCH (c)-[:FOLLOWS]->(d) MATCH (d)-[:FOLLOWS]->(e) RETURN count(*) | 40000
+                    triangles are intersected | MATCH (a:Member)-[:FOLLOWS]->(b)-[:FOLLOWS]->(c), (a)-[:FOLLOWS]->(c) RETURN count(*) | 40000
+                    distinct ends need no paths | MATCH (:Member {id: 1})-[:FOLLOWS*1..9]->(m) RETURN count(DISTINCT m) | 1000
                     """)
     void noStepReturnsMoreRowsThanNecessary(String rule, String query, long rows) {
         assertThat(widest(query)).as(rule).isLessThanOrEqualTo(rows);
@@ -214,6 +248,19 @@ class PlansTest {
         GraphData writable = new WritableVersion(version, environment).data();
         assertThat(TestEngine.run(cypher.prepare(query, data), writable, Map.of()).rows())
                 .containsExactly(List.of(1L));
+    }
+
+    @Test
+    void deletedEntityIsNotFoundByItsIdentity() {
+        String query =
+                """
+                MATCH (a:Member {id: 70})-[f:LIVES_IN]->() WITH a, f, elementId(f) AS id DETACH DELETE a
+                RETURN COUNT { MATCH (m) WHERE m = a }, COUNT { MATCH ()-[r]->() WHERE elementId(r) = id }
+                """;
+        GraphData writable = new WritableVersion(version, environment).data();
+
+        assertThat(TestEngine.run(cypher.prepare(query, data), writable, Map.of()).rows())
+                .containsExactly(List.of(0L, 0L));
     }
 
     @Test

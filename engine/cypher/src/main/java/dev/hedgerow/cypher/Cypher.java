@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.parser.CypherParser;
 import dev.hedgerow.cypher.plan.QueryPlanner;
 import dev.hedgerow.cypher.procedure.Procedures;
@@ -13,6 +14,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
@@ -69,17 +71,27 @@ public final class Cypher {
      */
     public PreparedQuery prepare(String text, GraphData graph) {
         return prepare(
-                text, graph, environment.clock().deadline(PREPARATION), ResourceAccount.UNLIMITED);
+                text,
+                graph,
+                Set.of(),
+                environment.clock().deadline(PREPARATION),
+                ResourceAccount.UNLIMITED);
     }
 
     /**
      * Prepares a query before a deadline, because reading and planning a long text takes long.
      *
+     * @param blanks the parameters that will be null or empty, which usually turns off an optional
+     *     filter like {@code $x IS NULL OR n.p = $x}. The plan is correct for any values.
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID with the place of the error;
      *     DEADLINE_EXCEEDED; CANCELLED
      */
     public PreparedQuery prepare(
-            String text, GraphData graph, Deadline deadline, ResourceAccount account) {
+            String text,
+            GraphData graph,
+            Set<String> blanks,
+            Deadline deadline,
+            ResourceAccount account) {
         var budget =
                 new Budget(
                         environment.clock(), deadline, Long.MAX_VALUE, new Cancellation(), account);
@@ -90,7 +102,10 @@ public final class Cypher {
             Query query = CypherParser.parse(parts.query(), budget);
             QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
             return new PreparedQuery(
-                    QueryPlanner.plan(query, graph, procedures, budget), parts.mode(), environment);
+                    QueryPlanner.plan(
+                            query, new Statistics(graph, blanks, budget), procedures, budget),
+                    parts.mode(),
+                    environment);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {

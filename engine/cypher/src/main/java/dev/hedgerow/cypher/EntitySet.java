@@ -24,6 +24,11 @@ public interface EntitySet {
         return scan();
     }
 
+    /** The entity with an {@code elementId}, if it is in this set, and perhaps others. */
+    default Cursor identified(String elementId) {
+        return scan();
+    }
+
     /** Whether a {@link #seek} with a range of this property needs no scan. */
     default boolean isIndexed(String property) {
         return false;

@@ -302,7 +302,8 @@ class HostileQueriesTest {
         clock.reset();
         Deadline deadline = clock.deadline(timeout);
         try {
-            PreparedQuery query = cypher.prepare(text, on, deadline, ResourceAccount.UNLIMITED);
+            PreparedQuery query =
+                    cypher.prepare(text, on, Set.of(), deadline, ResourceAccount.UNLIMITED);
             Duration left = deadline.left(clock);
             var limits = new QueryLimits(left.toMillis() < 1 ? Duration.ofMillis(1) : left, MEMORY);
             query.run(on, new LinkedHashMap<>(), limits, _ -> true);

@@ -9,10 +9,16 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of each
- * type within a factor of four, because sizes decide about its steps.
+ * type within a factor of four, and to the parameters that are null or empty, because these decide
+ * about its steps.
  */
 final class PlanCache {
     private static final int PLANS_MAX = 1_000;
@@ -24,7 +30,8 @@ final class PlanCache {
     private final Cache<Key, PreparedQuery> plans =
             Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 
-    private record Key(GraphId graph, int schema, long statistics, String text) {}
+    private record Key(
+            GraphId graph, int schema, long statistics, String text, Set<String> blanks) {}
 
     PlanCache(Cypher cypher) {
         this.cypher = cypher;
@@ -33,22 +40,39 @@ final class PlanCache {
     PreparedQuery prepare(
             GraphId graph,
             GraphVersion version,
-            String text,
+            QueryRequest request,
             Deadline deadline,
             ResourceAccount account) {
+        String text = request.cypher();
+        Set<String> blanks = blanks(request.parameters());
         if (version.schema().version() == MergedVersion.PRIVATE_SCHEMA) {
-            return cypher.prepare(text, version.data(), deadline, account);
+            return cypher.prepare(text, version.data(), blanks, deadline, account);
         }
 
         var key =
-                new Key(graph, version.schema().version(), version.data().statisticsClass(), text);
+                new Key(
+                        graph,
+                        version.schema().version(),
+                        version.data().statisticsClass(),
+                        text,
+                        blanks);
         PreparedQuery plan = plans.getIfPresent(key);
         if (plan == null) {
-            plan = cypher.prepare(text, version.data(), deadline, account);
-            if (text.length() <= TEXT_MAX) {
+            plan = cypher.prepare(text, version.data(), blanks, deadline, account);
+            if (text.length() + blanks.stream().mapToLong(String::length).sum() <= TEXT_MAX) {
                 plans.put(key, plan);
             }
         }
         return plan;
+    }
+
+    private static Set<String> blanks(Map<String, ? extends @Nullable Object> parameters) {
+        var blanks = new HashSet<String>();
+        parameters.forEach((name, value) -> {
+            if (value == null || value.equals("") || value.equals(List.of())) {
+                blanks.add(name);
+            }
+        });
+        return blanks;
     }
 }

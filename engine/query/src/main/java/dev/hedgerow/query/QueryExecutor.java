@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -216,6 +217,7 @@ final class QueryExecutor {
                                                 cypher.prepare(
                                                         text,
                                                         each.data(),
+                                                        Set.of(),
                                                         call.deadline(),
                                                         call.account()));
                         return new QueryCheck(
@@ -228,9 +230,13 @@ final class QueryExecutor {
     }
 
     private PreparedQuery prepare(Call call, GraphVersion version) {
-        String text = call.request().cypher();
         PreparedQuery query =
-                plans.prepare(call.graph().id(), version, text, call.deadline(), call.account());
+                plans.prepare(
+                        call.graph().id(),
+                        version,
+                        call.request(),
+                        call.deadline(),
+                        call.account());
         call.log().planned(query);
         return query;
     }

@@ -5,6 +5,7 @@ import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NeighbourBlock;
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
@@ -24,6 +25,20 @@ final class SelectedRelationships extends SelectedEntities implements Relationsh
         super(tables.edges(), selected);
         this.tables = tables;
         this.loops = loops;
+    }
+
+    @Override
+    public Cursor identified(String elementId) {
+        return ElementIds.relationships(
+                tables.schema(),
+                elementId,
+                this,
+                key -> {
+                    int row = tables.find(key);
+                    return row < 0
+                            ? GraphData.NONE
+                            : TablesGraph.base(tables.nodeType(key.type())) | row;
+                });
     }
 
     @Override

@@ -251,17 +251,12 @@ public final class TablesGraph implements GraphData {
 
     @Override
     public String nodeId(long node) {
-        return node(node).type().name() + key(node);
+        return ElementIds.of(node(node).identity(row(node)));
     }
 
     @Override
     public String relationshipId(long relationship) {
-        List<Object> key = relationshipKey(relationship);
-        return "%s%s->%s%s"
-                .formatted(
-                        edge(relationship).type().qualifiedName(),
-                        key(source(relationship)),
-                        key(target(relationship)),
-                        key.isEmpty() ? "" : key);
+        EdgeTable table = edge(relationship);
+        return ElementIds.of(table.type(), tables.identity(table, row(relationship)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
@@ -119,6 +120,17 @@ public final class WritableGraph implements GraphData {
         }
         int row = tables.find(key);
         return row < 0 ? NONE : TablesGraph.base(tables.nodeType(key.type())) | row;
+    }
+
+    /** The same; the node, or its absence, joins the read set. */
+    long read(EntityKey.NodeKey key) {
+        long number = find(key);
+        if (number == NONE) {
+            reads.addAbsent(key);
+        } else {
+            reads.addNode(number);
+        }
+        return number;
     }
 
     /** The state of a node, also when it has no pending change. */
@@ -242,11 +254,13 @@ public final class WritableGraph implements GraphData {
 
     @Override
     public String nodeId(long node) {
-        return node(node).key().toString();
+        return ElementIds.of((EntityKey.NodeKey) node(node).key());
     }
 
     @Override
     public String relationshipId(long relationship) {
-        return relationship(relationship).key().toString();
+        return ElementIds.of(
+                tables.edges().get(TablesGraph.place(relationship)).type(),
+                (EntityKey.EdgeKey) relationship(relationship).key());
     }
 }

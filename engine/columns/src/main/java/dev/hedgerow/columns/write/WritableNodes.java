@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.KeyValues;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.Column;
@@ -108,14 +109,19 @@ final class WritableNodes implements NodeSet {
         if (key.isEmpty()) {
             return Cursor.EMPTY;
         }
-        var identity = new EntityKey.NodeKey(type.name(), key);
-        long number = graph.find(identity);
-        if (number == GraphData.NONE) {
-            graph.reads().addAbsent(identity);
-            return Cursor.EMPTY;
+        long number = graph.read(new EntityKey.NodeKey(type.name(), key));
+        return number == GraphData.NONE ? Cursor.EMPTY : Cursor.of(number);
+    }
+
+    @Override
+    public Cursor identified(String elementId) {
+        for (int i = 0; i < graph.tables().nodes().size(); i++) {
+            EntityKey.NodeKey key = isSelected(i) ? ElementIds.node(type(i), elementId) : null;
+            if (key != null) {
+                return byKey(type(i), key.key());
+            }
         }
-        graph.reads().addNode(number);
-        return Cursor.of(number);
+        return Cursor.EMPTY;
     }
 
     /**

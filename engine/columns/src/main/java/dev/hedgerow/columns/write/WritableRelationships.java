@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
@@ -51,6 +52,11 @@ final class WritableRelationships implements RelationshipSet {
     public @Nullable Cursor ordered(
             String property, ValueRange range, boolean descending, ResourceAccount account) {
         return readAll().ordered(property, range, descending, account);
+    }
+
+    @Override
+    public Cursor identified(String elementId) {
+        return ElementIds.relationships(graph.tables().schema(), elementId, this, graph::read);
     }
 
     /** The relationships with all pending changes; their types join the read set. */

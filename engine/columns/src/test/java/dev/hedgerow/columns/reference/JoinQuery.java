@@ -167,7 +167,17 @@ final class JoinQuery implements GeneratedQuery {
     }
 
     private String predicate(String node) {
-        return switch (choices.below(10)) {
+        return switch (choices.below(13)) {
+            case 6 -> identity(node);
+            case 7, 8 -> indirect(node + "." + number());
+            case 9 ->
+                    "%s.%s %s %s.%s"
+                            .formatted(
+                                    node,
+                                    number(),
+                                    choices.of(List.of("<", ">=", "<>")),
+                                    anyNode(),
+                                    number());
             case 0 ->
                     "(%s OR %s)"
                             .formatted(
@@ -218,6 +228,56 @@ final class JoinQuery implements GeneratedQuery {
                                     ? node + ".id"
                                     : choices.of(relationships) + ".since");
             default -> bound(node + "." + number());
+        };
+    }
+
+    private String identity(String node) {
+        String id = "'%s[%d]'".formatted(choices.of(List.of("A", "B")), choices.below(values));
+        if (relationships.size() > 1 && choices.oneIn(2)) {
+            return choices.of(List.of("%s = %s", "elementId(%s) = elementId(%s)"))
+                    .formatted(relationships.getFirst(), relationships.getLast());
+        }
+        return switch (choices.below(4)) {
+            case 0 -> node + " = " + anyNode();
+            case 1 -> "%s IN [%s, %s, null]".formatted(node, anyNode(), anyNode());
+            case 2 -> "elementId(%s) = %s".formatted(node, id);
+            default -> "elementId(%s) IN [elementId(%s), %s, 1]".formatted(node, anyNode(), id);
+        };
+    }
+
+    /** A predicate from which a bound has to be derived. */
+    private String indirect(String property) {
+        String guard =
+                choices.of(
+                        List.of(
+                                "$integer IS NULL",
+                                "$integer IS NOT NULL",
+                                "$text < 1",
+                                bound(anyNode() + ".v")));
+        return switch (choices.below(8)) {
+            case 0, 1 -> "(%s OR %s)".formatted(guard, bound(property));
+            case 2 ->
+                    "%s >= coalesce(%s, %s)"
+                            .formatted(property, choices.oneIn(2) ? "null" : value(), property);
+            case 3 ->
+                    "CASE WHEN %s THEN %s ELSE %s END"
+                            .formatted(
+                                    guard,
+                                    choices.of(List.of("true", "null", bound(property))),
+                                    choices.oneIn(3) ? "false" : bound(property));
+            case 4 -> "coalesce(%s, %s)".formatted(bound(property), choices.oneIn(2));
+            case 5 ->
+                    "NOT (%s <> %s %s %s <> %s)"
+                            .formatted(
+                                    property,
+                                    value(),
+                                    choices.of(List.of("AND", "OR")),
+                                    property,
+                                    value());
+            case 6 -> "(%s) = %s".formatted(bound(property), choices.oneIn(2));
+            default ->
+                    "[1, %s] IN [[1, %s], [%s, %s], [1]]"
+                            .formatted(property, value(), value(), value());
         };
     }
 

@@ -83,12 +83,12 @@ record ReferenceGraph(List<Node> nodes, List<Relationship> relationships) implem
 
     @Override
     public String nodeId(long node) {
-        throw unused();
+        return nodes.get((int) node).type() + "[" + nodeProperties(node).get("id") + "]";
     }
 
     @Override
     public String relationshipId(long relationship) {
-        throw unused();
+        return "relationship " + relationship;
     }
 
     private static UnsupportedOperationException unused() {

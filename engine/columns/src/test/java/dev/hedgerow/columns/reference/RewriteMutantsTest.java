@@ -37,6 +37,13 @@ class RewriteMutantsTest {
                             "cypher.operator.EntityScan",
                             "ranges.isSingle() ? null : new ValueIds(memory)",
                             "null"),
+                    new Mutant(
+                            "cypher.optimizer.Bound", "either(each.unless, unless)", "each.unless"),
+                    new Mutant("cypher.optimizer.Bound", "&& isNeverTrue(arguments.getLast())", ""),
+                    new Mutant(
+                            "cypher.optimizer.AccessPaths",
+                            "earlier = Bound.either(earlier, part);",
+                            ""),
                     new Mutant("cypher.operator.Sort", "&& isBeyond(batch, (int) most)", ""),
                     new Mutant(
                             "cypher.operator.CountNeighbours",

@@ -35,6 +35,11 @@ record NamedSet(EntitySet stored, ScenarioSchema schema) implements NodeSet, Rel
     }
 
     @Override
+    public Cursor identified(String elementId) {
+        return stored.identified(elementId);
+    }
+
+    @Override
     public boolean leadsOnlyTo(NodeSet nodes, Direction direction) {
         return ((RelationshipSet) stored).leadsOnlyTo(nodes, direction);
     }

@@ -2,6 +2,8 @@ package dev.hedgerow.cypher.operator;
 
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.EntitySet.Cursor;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * filter checks the predicates, so a seek can return too many.
  *
  * @param labels the labels of nodes, or the types of relationships
- * @param alternatives all bounds of at least one list hold; a list has at most one {@code IN}
+ * @param alternatives all bounds of at least one list hold; of several {@code IN}, the shortest is
+ *     sought
  * @param order null, or the index whose order is needed; then there is one list, about its property
  * @param isIndexed whether the planner found an index for the bounds; only for the description
  */
@@ -41,8 +45,32 @@ public record EntityScan(
         @Nullable Order order,
         boolean isIndexed)
         implements Step {
-    /** A bound on a property, with a value that the input row gives. */
-    public record CompiledBound(String property, RangeKind kind, CompiledExpression value) {}
+    /**
+     * Stands for the entity itself where a bound names a property. The value is a node, a
+     * relationship or an element id.
+     */
+    public static final String IDENTITY = "<identity>";
+
+    /**
+     * A bound on a property, with a value that the input row gives.
+     *
+     * @param unless the bound does not hold for a row for which this is true
+     */
+    public record CompiledBound(
+            String property,
+            RangeKind kind,
+            CompiledExpression value,
+            @Nullable CompiledExpression unless) {
+        @Override
+        public String toString() {
+            return "%s %s %s%s"
+                    .formatted(
+                            property,
+                            kind,
+                            value.text(),
+                            unless == null ? "" : " unless " + unless.text());
+        }
+    }
 
     /** The order of the values of a property. */
     public record Order(String property, boolean descending) {}
@@ -54,7 +82,12 @@ public record EntityScan(
     @Override
     public BitSet reads() {
         return SlotBits.reads(
-                alternatives.stream().flatMap(List::stream).map(CompiledBound::value).toList());
+                alternatives.stream()
+                        .flatMap(List::stream)
+                        .flatMap(each ->
+                                Stream.concat(
+                                        Stream.of(each.value()), Stream.ofNullable(each.unless())))
+                        .toList());
     }
 
     @Override
@@ -68,12 +101,7 @@ public record EntityScan(
                 alternatives.stream()
                         .map(list ->
                                 list.stream()
-                                        .map(each ->
-                                                each.property()
-                                                        + " "
-                                                        + each.kind()
-                                                        + " "
-                                                        + each.value().text())
+                                        .map(CompiledBound::toString)
                                         .collect(Collectors.joining(" AND ")))
                         .collect(Collectors.joining(" OR "));
         return (entity.kind() == Slot.Kind.NODE ? "Node" : "Relationship")
@@ -180,6 +208,15 @@ public record EntityScan(
         }
 
         private Cursor seek(Map<String, ValueRange> ranges) {
+            ValueRange identity = ranges.get(IDENTITY);
+            if (identity != null) {
+                return switch (identity.point()) {
+                    case String id -> entities.identified(id);
+                    case NodeValue node -> entities.identified(node.id());
+                    case RelationshipValue relationship -> entities.identified(relationship.id());
+                    case null, default -> Cursor.EMPTY;
+                };
+            }
             if (order != null) {
                 ValueRange range = ranges.getOrDefault(order.property(), ValueRange.ALL);
                 Cursor ordered =

@@ -2,11 +2,13 @@ package dev.hedgerow.cypher.operator;
 
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.execution.Batch;
+import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.operator.EntityScan.CompiledBound;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,15 +75,32 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
         var ranges = new LinkedHashMap<String, ValueRange>();
         var result = new Alternative(ranges, null, List.of(true));
         for (CompiledBound bound : bounds) {
+            CompiledExpression unless = bound.unless();
+            if (unless != null
+                    && Objects.equals(unless.evaluator().value(execution, batch, row), true)) {
+                continue;
+            }
             Object value = bound.value().evaluator().value(execution, batch, row);
             execution.budget().visit(value);
             ValueRange range = bound.kind().range(value);
             if (range == null) {
                 return new Alternative(ranges, null, List.of());
             }
-            if (bound.kind() != RangeKind.IN) {
+            boolean isList = bound.kind() == RangeKind.IN;
+            if (bound.property().equals(EntityScan.IDENTITY)
+                    && (!isList || value instanceof List)) {
+                // no index is narrower
+                return new Alternative(
+                        Map.of(),
+                        bound.property(),
+                        isList
+                                ? (List<?>) Objects.requireNonNull(value)
+                                : Collections.singletonList(value));
+            }
+            if (!isList) {
                 ranges.merge(bound.property(), range, ValueRange::and);
-            } else if (value instanceof List<?> values) {
+            } else if (value instanceof List<?> values
+                    && (result.property() == null || values.size() < result.values().size())) {
                 result = new Alternative(ranges, bound.property(), values);
             }
         }

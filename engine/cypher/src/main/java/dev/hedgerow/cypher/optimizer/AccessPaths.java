@@ -5,6 +5,8 @@ import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.CaseExpression;
+import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -90,18 +93,27 @@ final class AccessPaths {
 
     private void addRestriction(Conjunct conjunct, String variable) {
         List<List<Bound>> bounds = Bound.implied(conjunct.expression(), variable);
+        if (bounds.getFirst().stream().anyMatch(each -> statistics.readsBlank(each.unless()))) {
+            shares.put(conjunct, 1.0);
+            return;
+        }
         Access semiJoin =
-                bounds.getFirst().isEmpty() && graph.nodes().containsKey(variable)
-                        ? semiJoin(conjunct, variable)
+                conjunct.expression() instanceof Subquery subquery
+                                && graph.nodes().containsKey(variable)
+                        ? semiJoin(subquery, variable)
                         : null;
         var needs = new HashSet<String>();
-        if (semiJoin != null && conjunct.expression() instanceof Subquery) {
+        if (semiJoin != null) {
             needs.addAll(conjunct.mentions());
             needs.remove(variable);
         }
         bounds.forEach(list ->
                 list.forEach(each ->
-                        needs.addAll(ReferencedVariables.among(each.value(), graph.introduced()))));
+                        Stream.concat(Stream.of(each.value()), Stream.ofNullable(each.unless()))
+                                .forEach(read ->
+                                        needs.addAll(
+                                                ReferencedVariables.among(
+                                                        read, graph.introduced())))));
         if (semiJoin != null || !bounds.getFirst().isEmpty()) {
             restrictions
                     .computeIfAbsent(variable, _ -> new ArrayList<>())
@@ -201,7 +213,13 @@ final class AccessPaths {
     private Access seek(String variable, List<List<Bound>> alternatives) {
         EntitySet entities = Objects.requireNonNull(cardinalities.entities(variable));
         double size = cardinalities.size(variable);
-        double cost = graph.nodes().containsKey(variable) ? 0 : SCAN;
+        // in a write, a seek by a property reads all relationships of a type
+        double cost =
+                graph.nodes().containsKey(variable)
+                                || alternatives.stream()
+                                        .allMatch(list -> list.stream().anyMatch(Bound::isIdentity))
+                        ? 0
+                        : SCAN;
         double rows = 0;
         var sought = new ArrayList<List<Bound>>();
         for (List<Bound> bounds : alternatives) {
@@ -211,7 +229,7 @@ final class AccessPaths {
             double share = indexedShare(variable, used);
             Bound list = null;
             for (Bound each : bounds) {
-                if (each.kind() == RangeKind.IN && entities.isIndexed(each.property())) {
+                if (each.kind() == RangeKind.IN && isIndexed(entities, each)) {
                     double narrowed =
                             indexedShare(
                                     variable,
@@ -226,7 +244,13 @@ final class AccessPaths {
             if (list != null) {
                 used.add(list);
             }
-            boolean indexed = used.stream().anyMatch(each -> entities.isIndexed(each.property()));
+            if (bounds.stream().anyMatch(each -> each.unless() != null)) {
+                // the seek falls back on another list where a bound is suspended
+                bounds.stream()
+                        .filter(each -> !used.contains(each) && isIndexed(entities, each))
+                        .forEach(used::add);
+            }
+            boolean indexed = used.stream().anyMatch(each -> isIndexed(entities, each));
             cost +=
                     indexed
                             ? SEEK * (list == null ? 1 : Cardinalities.values(list)) + share * size
@@ -241,10 +265,13 @@ final class AccessPaths {
                 rows);
     }
 
+    private static boolean isIndexed(EntitySet entities, Bound bound) {
+        return bound.isIdentity() || entities.isIndexed(bound.property());
+    }
+
     private double indexedShare(String variable, List<Bound> bounds) {
         EntitySet entities = Objects.requireNonNull(cardinalities.entities(variable));
-        List<Bound> indexed =
-                bounds.stream().filter(each -> entities.isIndexed(each.property())).toList();
+        List<Bound> indexed = bounds.stream().filter(each -> isIndexed(entities, each)).toList();
         return indexed.isEmpty() ? 1 : cardinalities.share(variable, indexed);
     }
 
@@ -270,77 +297,88 @@ final class AccessPaths {
         return new Access(new Move.Seek(variable, List.of(bounds), top), SEEK + 2 * rows, rows);
     }
 
-    /**
-     * The access through {@code EXISTS { (n)-->(:Town {id: 5}) }} or {@code n.id = 1 OR m.id = 2},
-     * or null.
-     */
-    private @Nullable Access semiJoin(Conjunct conjunct, String variable) {
-        List<Match> patterns =
-                conjunct.expression() instanceof Subquery subquery
-                        ? existing(subquery, variable)
-                        : sides(conjunct);
-        Predicate<String> isOuter =
-                name ->
-                        graph.isOuter(name)
-                                || (conjunct.expression() instanceof Subquery
-                                        && !name.equals(variable)
-                                        && graph.introduced().contains(name));
-        double cost = 0;
-        double rows = 0;
-        for (Match pattern : patterns) {
-            var inner = new QueryGraph(List.of(pattern), isOuter);
-            if (!inner.links().stream().allMatch(Link::isSingle)
-                    || !inner.conjuncts().stream()
-                            .allMatch(each -> inner.cannotFail(each.expression()))) {
-                return null;
-            }
-            JoinOrder.Plan plan = JoinOrder.of(inner, statistics, Demand.ROWS, 1);
-            cost += plan.cost() + 3 * plan.rows();
-            rows += plan.rows();
-        }
-        return patterns.isEmpty()
-                ? null
-                : new Access(
-                        new Move.SemiJoin(variable, patterns),
-                        cost,
-                        Math.min(rows, cardinalities.size(variable)));
-    }
-
-    private List<Match> existing(Subquery subquery, String variable) {
+    /** The access through {@code EXISTS { (n)-->(:Town {id: 5}) }}, or null. */
+    private @Nullable Access semiJoin(Subquery subquery, String variable) {
         Match match = subquery.existing();
         if (match == null
                 || match.patterns().stream()
                         .flatMap(each -> each.nodes().stream())
                         .noneMatch(each -> each.variable().equals(variable))) {
-            return List.of();
+            return null;
         }
         var patterns = new ArrayList<>(match.patterns());
         patterns.add(pattern(List.of(variable), List.of()));
-        return List.of(new Match(false, patterns, match.where(), match.position()));
+        var pattern = new Match(false, patterns, match.where(), match.position());
+        var inner =
+                new QueryGraph(
+                        List.of(pattern),
+                        name ->
+                                graph.isOuter(name)
+                                        || (!name.equals(variable)
+                                                && graph.introduced().contains(name)));
+        if (!inner.links().stream().allMatch(Link::isSingle)
+                || !inner.conjuncts().stream()
+                        .allMatch(each -> inner.cannotFail(each.expression()))) {
+            return null;
+        }
+        JoinOrder.Plan plan = JoinOrder.of(inner, statistics, Demand.ROWS, 1);
+        return new Access(
+                new Move.SemiJoin(variable, pattern),
+                plan.cost() + 3 * plan.rows(),
+                Math.min(plan.rows(), cardinalities.size(variable)));
     }
 
     /**
-     * The bare graph with each side of a disjunction. Its relationships may repeat, which only adds
-     * matches.
+     * The cheapest access to the whole graph through a conjunct like {@code n.id = 1 OR m.id = 2},
+     * or null.
      */
-    private List<Match> sides(Conjunct conjunct) {
-        if (!(conjunct.expression()
-                        instanceof
-                        BinaryOperation(
-                                var operator,
-                                Expression left,
-                                Expression right,
-                                Position at))
-                || operator != BinaryOperator.OR
-                || conjunct.mentions().size() < 2
-                || Stream.of(left, right)
-                        .anyMatch(each ->
-                                ReferencedVariables.among(each, graph.introduced()).size() != 1)
-                || graph.links().size() + graph.nodes().size() > SPLIT_MAX
+    @Nullable Access union() {
+        if (graph.links().size() + graph.nodes().size() > SPLIT_MAX
                 || !graph.links().stream().allMatch(Link::isSingle)
                 || graph.patterns().stream().anyMatch(each -> each.path() != null)) {
+            return null;
+        }
+        Access best = null;
+        for (Conjunct conjunct : graph.conjuncts()) {
+            List<Match> sides = sides(conjunct);
+            double cost = 0;
+            double rows = 0;
+            for (Match side : sides) {
+                JoinOrder.Plan plan =
+                        JoinOrder.of(
+                                new QueryGraph(List.of(side), graph::isOuter),
+                                statistics,
+                                Demand.ROWS,
+                                1);
+                cost += plan.cost() + 6 * plan.rows();
+                rows += plan.rows();
+            }
+            if (!sides.isEmpty() && (best == null || cost < best.cost())) {
+                best = new Access(new Move.Union(sides), cost, rows);
+            }
+        }
+        return best;
+    }
+
+    /**
+     * The bare graph with each variable's part of a disjunction. Its relationships may repeat,
+     * which only adds matches.
+     */
+    private List<Match> sides(Conjunct conjunct) {
+        if (conjunct.mentions().size() < 2 || !graph.cannotFail(conjunct.expression())) {
             return List.of();
         }
+        var parts = new LinkedHashMap<Set<String>, Expression>();
+        for (Expression disjunct : PathPredicates.disjuncts(conjunct.expression())) {
+            parts.merge(
+                    ReferencedVariables.among(disjunct, graph.introduced()),
+                    disjunct,
+                    Bound::either);
+        }
+        if (parts.keySet().stream().anyMatch(each -> each.size() != 1)) {
+            return List.of();
+        }
+        Position at = Position.START;
         var patterns = new ArrayList<Pattern>();
         graph.nodes().keySet().forEach(node -> patterns.add(pattern(List.of(node), List.of())));
         for (Link link : graph.links()) {
@@ -355,7 +393,26 @@ final class AccessPaths {
                             at);
             patterns.add(pattern(List.of(link.left(), link.right()), List.of(bare)));
         }
-        return List.of(new Match(false, patterns, left, at), new Match(false, patterns, right, at));
+        var sides = new ArrayList<Match>();
+        Expression earlier = null;
+        for (Expression part : parts.values()) {
+            Expression where =
+                    earlier == null
+                            ? part
+                            : new BinaryOperation(
+                                    BinaryOperator.AND,
+                                    part,
+                                    new CaseExpression(
+                                            null,
+                                            List.of(
+                                                    new CaseExpression.Branch(
+                                                            earlier, new Literal(false))),
+                                            new Literal(true)),
+                                    at);
+            sides.add(new Match(false, patterns, where, at));
+            earlier = Bound.either(earlier, part);
+        }
+        return sides;
     }
 
     private Pattern pattern(List<String> nodes, List<RelationshipPattern> relationships) {

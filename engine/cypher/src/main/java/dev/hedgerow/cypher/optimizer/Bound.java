@@ -1,9 +1,14 @@
 package dev.hedgerow.cypher.optimizer;
 
+import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.CaseExpression;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.ListComprehension;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Quantifier;
@@ -13,20 +18,30 @@ import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
+import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.RangeKind;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A sargable predicate (Selinger et al., SIGMOD 1979): it confines one property to ranges, given a
  * value that does not depend on the property's entity.
+ *
+ * @param property or {@link EntityScan#IDENTITY}
+ * @param unless the bound says nothing where this is true, as in {@code $x IS NULL OR n.p = $x}
  */
-public record Bound(String property, RangeKind kind, Expression value) {
+public record Bound(
+        String property, RangeKind kind, Expression value, @Nullable Expression unless) {
     private static final int ALTERNATIVES_MAX = 32;
+    private static final Literal TRUE = new Literal(true);
+
+    boolean isIdentity() {
+        return property.equals(EntityScan.IDENTITY);
+    }
 
     /**
      * The bounds that a condition implies for a variable, in disjunctive normal form: all bounds of
@@ -35,6 +50,12 @@ public record Bound(String property, RangeKind kind, Expression value) {
     static List<List<Bound>> implied(Expression condition, String variable) {
         var bounds = new ArrayList<Bound>();
         switch (condition) {
+            case Comparison(List<Expression> terms, var operators, _)
+                    when operators.equals(List.of(ComparisonOperator.EQUAL))
+                            && terms.contains(TRUE)
+                            && property(terms.get(1 - terms.indexOf(TRUE)), variable) == null -> {
+                return implied(terms.get(1 - terms.indexOf(TRUE)), variable);
+            }
             case Comparison(List<Expression> terms, var operators, _) -> {
                 for (int i = 0; i < operators.size(); i++) {
                     add(bounds, variable, terms.get(i), kind(operators.get(i)), terms.get(i + 1));
@@ -46,18 +67,25 @@ public record Bound(String property, RangeKind kind, Expression value) {
                             terms.get(i));
                 }
             }
-            case UnaryOperation(var operator, Comparison(var terms, var operators, Position at), _)
-                    when operator == UnaryOperator.NOT
-                            && operators.equals(List.of(ComparisonOperator.NOT_EQUAL)) -> {
-                return implied(
-                        new Comparison(terms, List.of(ComparisonOperator.EQUAL), at), variable);
+            case UnaryOperation(var operator, Expression operand, _)
+                    when operator == UnaryOperator.NOT -> {
+                return impliedByNegation(operand, variable);
+            }
+            case CaseExpression(var subject, var branches, var otherwise) -> {
+                return implied(disjunction(subject, branches, otherwise), variable);
+            }
+            case FunctionCall(String name, _, List<Expression> arguments, _)
+                    when name.equals("coalesce")
+                            && arguments.size() == 2
+                            && isNeverTrue(arguments.getLast()) -> {
+                return implied(arguments.getFirst(), variable);
             }
             case BinaryOperation(var operator, Expression left, Expression right, _) -> {
                 switch (operator) {
                     case IN -> add(bounds, variable, left, RangeKind.IN, right);
                     case STARTS_WITH -> add(bounds, variable, left, RangeKind.PREFIX, right);
                     case OR -> {
-                        return or(implied(left, variable), implied(right, variable));
+                        return impliedByAny(PathPredicates.disjuncts(condition), variable);
                     }
                     case AND -> {
                         return and(implied(left, variable), implied(right, variable));
@@ -65,40 +93,149 @@ public record Bound(String property, RangeKind kind, Expression value) {
                     default -> {}
                 }
             }
-            case Quantifier(
-                            var kind,
-                            Variable element,
-                            Expression list,
-                            Comparison(var terms, var operators, _))
-                    when kind == QuantifierKind.ANY
-                            && operators.equals(List.of(ComparisonOperator.EQUAL))
-                            && terms.contains(element)
-                            && !element.name().equals(variable) ->
-                    add(
-                            bounds,
-                            variable,
-                            terms.get(1 - terms.indexOf(element)),
-                            RangeKind.IN,
-                            list);
+            case Quantifier quantifier -> addMembership(bounds, variable, quantifier);
             default -> {}
         }
         return List.of(bounds);
     }
 
-    private static List<List<Bound>> or(List<List<Bound>> left, List<List<Bound>> right) {
-        List<List<Bound>> all = Stream.concat(left.stream(), right.stream()).toList();
+    /** {@code any(x IN list WHERE n.p = x)} */
+    private static void addMembership(List<Bound> bounds, String variable, Quantifier quantifier) {
+        if (quantifier
+                        instanceof
+                        Quantifier(
+                                var kind,
+                                Variable element,
+                                Expression list,
+                                Comparison(var terms, var operators, _))
+                && kind == QuantifierKind.ANY
+                && operators.equals(List.of(ComparisonOperator.EQUAL))
+                && terms.contains(element)
+                && !element.name().equals(variable)) {
+            add(bounds, variable, terms.get(1 - terms.indexOf(element)), RangeKind.IN, list);
+        }
+    }
+
+    /**
+     * De Morgan's laws hold with null, too. {@code NOT a < b} is not {@code a >= b}, because of
+     * NaN.
+     */
+    private static List<List<Bound>> impliedByNegation(Expression operand, String variable) {
+        return switch (operand) {
+            case Comparison(var terms, var operators, Position at)
+                    when operators.equals(List.of(ComparisonOperator.NOT_EQUAL)) ->
+                    implied(new Comparison(terms, List.of(ComparisonOperator.EQUAL), at), variable);
+            case UnaryOperation(var operator, Expression inner, _)
+                    when operator == UnaryOperator.NOT ->
+                    implied(inner, variable);
+            case BinaryOperation(var operator, Expression left, Expression right, Position at)
+                    when operator == BinaryOperator.AND || operator == BinaryOperator.OR ->
+                    implied(
+                            new BinaryOperation(
+                                    operator == BinaryOperator.AND
+                                            ? BinaryOperator.OR
+                                            : BinaryOperator.AND,
+                                    new UnaryOperation(UnaryOperator.NOT, left, at),
+                                    new UnaryOperation(UnaryOperator.NOT, right, at),
+                                    at),
+                            variable);
+            default -> List.of(List.of());
+        };
+    }
+
+    /** A condition that holds where a {@code CASE} is true, and perhaps elsewhere. */
+    private static Expression disjunction(
+            @Nullable Expression subject,
+            List<CaseExpression.Branch> branches,
+            @Nullable Expression otherwise) {
+        Expression any = isNeverTrue(otherwise) ? null : otherwise;
+        for (CaseExpression.Branch branch : branches) {
+            if (!isNeverTrue(branch.result())) {
+                Expression chosen =
+                        subject == null
+                                ? branch.condition()
+                                : new Comparison(
+                                        List.of(subject, branch.condition()),
+                                        List.of(ComparisonOperator.EQUAL),
+                                        Position.START);
+                any =
+                        either(
+                                any,
+                                new BinaryOperation(
+                                        BinaryOperator.AND,
+                                        chosen,
+                                        branch.result(),
+                                        Position.START));
+            }
+        }
+        return any == null ? TRUE : any;
+    }
+
+    private static boolean isNeverTrue(@Nullable Expression value) {
+        return value == null || (value instanceof Literal && !value.equals(TRUE));
+    }
+
+    static Expression either(@Nullable Expression left, Expression right) {
+        return left == null
+                ? right
+                : new BinaryOperation(BinaryOperator.OR, left, right, Position.START);
+    }
+
+    /**
+     * A disjunct that is decided before the seek, such as {@code $x IS NULL}, suspends the others.
+     */
+    private static List<List<Bound>> impliedByAny(List<Expression> disjuncts, String variable) {
+        var all = new ArrayList<List<Bound>>();
+        Expression guard = null;
+        for (Expression disjunct : disjuncts) {
+            if (isIndependent(disjunct, variable)) {
+                guard = either(guard, disjunct);
+            } else {
+                all.addAll(implied(disjunct, variable));
+            }
+        }
+        if (guard == null) {
+            return or(all);
+        }
+        Expression unless = guard;
+        var known = new HashSet<String>();
+        all.forEach(list -> list.forEach(each -> known.addAll(ReferencedVariables.of(each.value))));
+        if (all.isEmpty() || !known.containsAll(ReferencedVariables.of(unless))) {
+            return List.of(List.of());
+        }
+        return or(all).stream()
+                .map(list ->
+                        list.stream()
+                                .map(each ->
+                                        new Bound(
+                                                each.property,
+                                                each.kind,
+                                                each.value,
+                                                either(each.unless, unless)))
+                                .toList())
+                .toList();
+    }
+
+    private static List<List<Bound>> or(List<List<Bound>> all) {
         for (Bound strict : all.size() == 2 ? all.getFirst() : List.<Bound>of()) {
             // keyset pagination: a < x OR (a = x AND …) is one range
             boolean below = strict.kind == RangeKind.BELOW;
             if ((below || strict.kind == RangeKind.ABOVE)
+                    && strict.unless == null
                     && all.getLast()
-                            .contains(new Bound(strict.property, RangeKind.EQUAL, strict.value))) {
+                            .contains(
+                                    new Bound(
+                                            strict.property,
+                                            RangeKind.EQUAL,
+                                            strict.value,
+                                            null))) {
                 return List.of(
                         List.of(
                                 new Bound(
                                         strict.property,
                                         below ? RangeKind.AT_MOST : RangeKind.AT_LEAST,
-                                        strict.value)));
+                                        strict.value,
+                                        null)));
             }
         }
         return all.size() > ALTERNATIVES_MAX || all.contains(List.<Bound>of())
@@ -136,25 +273,73 @@ public record Bound(String property, RangeKind kind, Expression value) {
             Expression access,
             @Nullable RangeKind kind,
             Expression value) {
-        String property = property(access, variable);
-        if (property == null || kind == null) {
+        if (kind == null) {
             return;
         }
-        Set<String> names = ReferencedVariables.of(value);
-        if (Collections.disjoint(
-                names, List.of(variable, ReferencedVariables.ALL, ReferencedVariables.RANDOM))) {
-            bounds.add(new Bound(property, kind, value));
+        boolean isEquality = kind == RangeKind.EQUAL || kind == RangeKind.IN;
+        Expression unless = null;
+        Expression bound = value;
+        if (value instanceof FunctionCall(String name, _, List<Expression> arguments, Position at)
+                && name.equals("coalesce")
+                && arguments.size() == 2) {
+            // n.p = coalesce($x, n.p)
+            if (!isIndependent(value, variable)) {
+                bound = arguments.getFirst();
+                unless = new UnaryOperation(UnaryOperator.IS_NULL, bound, at);
+            }
         }
+        if (!isIndependent(bound, variable)) {
+            return;
+        }
+        String property =
+                isEquality && isIdentity(access, variable)
+                        ? EntityScan.IDENTITY
+                        : property(access, variable);
+        if (property != null) {
+            bounds.add(new Bound(property, kind, bound, unless));
+        } else if (isEquality
+                && unless == null
+                && access instanceof ListLiteral(List<Expression> items)) {
+            for (int i = 0; i < items.size(); i++) {
+                add(bounds, variable, items.get(i), kind, element(value, kind, i));
+            }
+        }
+    }
+
+    /** What {@code [n.a, n.b] = value} or {@code [n.a, n.b] IN value} says about one element. */
+    private static Expression element(Expression value, RangeKind kind, long index) {
+        var tuple = new Variable("tuple", Position.START);
+        var element =
+                new Subscript(
+                        kind == RangeKind.IN ? tuple : value, new Literal(index), Position.START);
+        return kind == RangeKind.IN ? new ListComprehension(tuple, value, null, element) : element;
+    }
+
+    private static boolean isIndependent(Expression value, String variable) {
+        return Collections.disjoint(
+                ReferencedVariables.of(value),
+                List.of(variable, ReferencedVariables.ALL, ReferencedVariables.RANDOM));
+    }
+
+    private static boolean isIdentity(Expression access, String variable) {
+        return switch (access) {
+            case Variable(String name, _) -> name.equals(variable);
+            case FunctionCall(String name, _, List<Expression> arguments, _) ->
+                    name.equalsIgnoreCase("elementId")
+                            && arguments.getFirst() instanceof Variable entity
+                            && entity.name().equals(variable);
+            default -> false;
+        };
     }
 
     /** The property of a variable that an expression reads, or null. */
     static @Nullable String property(Expression access, String variable) {
         return switch (access) {
             case PropertyAccess(Variable(String name, _), String property, _)
-                    when name.equals(variable) ->
+                    when name.equals(variable) && !property.equals(EntityScan.IDENTITY) ->
                     property;
             case Subscript(Variable(String name, _), Literal(String property), _)
-                    when name.equals(variable) ->
+                    when name.equals(variable) && !property.equals(EntityScan.IDENTITY) ->
                     property;
             default -> null;
         };

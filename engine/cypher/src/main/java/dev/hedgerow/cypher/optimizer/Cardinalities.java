@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.ListComprehension;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
@@ -150,7 +151,11 @@ final class Cardinalities {
         if (bound.kind() != RangeKind.IN) {
             return 1;
         }
-        return bound.value() instanceof ListLiteral(List<Expression> items) ? items.size() : LIST;
+        Expression list =
+                bound.value() instanceof ListComprehension(_, Expression source, _, _)
+                        ? source
+                        : bound.value();
+        return list instanceof ListLiteral(List<Expression> items) ? items.size() : LIST;
     }
 
     /** The share of a variable's candidates that satisfy all of some bounds. */
@@ -159,6 +164,9 @@ final class Cardinalities {
         var byProperty = new LinkedHashMap<String, List<Bound>>();
         double keys = 1;
         for (Bound bound : bounds) {
+            if (bound.isIdentity()) {
+                return Math.clamp(values(bound) / size(variable), 1e-12, 1);
+            }
             byProperty.computeIfAbsent(bound.property(), _ -> new ArrayList<>()).add(bound);
             if ((bound.kind() == RangeKind.EQUAL || bound.kind() == RangeKind.IN)
                     && equal.add(bound.property())) {

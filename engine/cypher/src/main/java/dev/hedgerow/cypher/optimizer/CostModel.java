@@ -138,6 +138,19 @@ final class CostModel {
                 plan.rows() * access.cost());
     }
 
+    /** The plan that binds every variable and matches every link with one access. */
+    PartialPlan whole(PartialPlan empty, Access access) {
+        var solved = new BitSet();
+        solved.set(0, graph.links().size() + bits.size());
+        double rows = empty.rows() * access.rows();
+        return new PartialPlan(
+                empty,
+                new Move.Estimated(access.move(), rows, rows),
+                solved,
+                rows,
+                empty.rows() * access.cost() + LIST_LOOKUP * graph.links().size() * rows);
+    }
+
     PartialPlan follow(PartialPlan plan, int number, boolean isCorrelated) {
         Link link = graph.links().get(number);
         BitSet before = plan.solved();

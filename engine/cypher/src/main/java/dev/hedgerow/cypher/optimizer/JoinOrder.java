@@ -95,6 +95,11 @@ public final class JoinOrder {
     private Plan plan(Demand demand, double rows) {
         var model = new CostModel(graph, cardinalities, accessPaths, demand);
         PartialPlan best = complete(model, PartialPlan.empty(rows), builds(rows));
+        Access union = accessPaths.union();
+        if (union != null) {
+            PartialPlan split = model.whole(PartialPlan.empty(rows), union);
+            best = split.rank() < best.rank() ? split : best;
+        }
         Demand.Top top = demand.top();
         Access access = top == null ? null : accessPaths.ordered(top);
         if (top != null && access != null) {

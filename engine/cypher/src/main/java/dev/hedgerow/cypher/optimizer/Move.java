@@ -15,17 +15,20 @@ public sealed interface Move {
     /**
      * Reads the candidates of a node or relationship within bounds.
      *
-     * @param alternatives all bounds of at least one list hold; a list has at most one {@code IN}
+     * @param alternatives all bounds of at least one list hold
      * @param order null, or the index order in which the candidates are needed
      */
     record Seek(String variable, List<List<Bound>> alternatives, Demand.@Nullable Top order)
             implements Move {}
 
+    /** Takes the candidates of a node from the matches of the pattern of an {@code EXISTS}. */
+    record SemiJoin(String variable, Match pattern) implements Move {}
+
     /**
-     * Takes the candidates of a node from the matches of other patterns: that of an {@code EXISTS},
-     * or one for each side of an {@code OR} over several variables.
+     * Matches the whole graph once for each side of an {@code OR} over several variables (OR
+     * expansion). No match belongs to two sides.
      */
-    record SemiJoin(String variable, List<Match> patterns) implements Move {}
+    record Union(List<Match> sides) implements Move {}
 
     /** Matches a link from what is bound of it. */
     record Follow(Link link) implements Move {}

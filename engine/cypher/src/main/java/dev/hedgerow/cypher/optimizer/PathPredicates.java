@@ -12,6 +12,7 @@ import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -209,5 +210,24 @@ public final class PathPredicates {
 
     private static Expression call(String function, Expression argument) {
         return new FunctionCall(function, false, List.of(argument), Position.START);
+    }
+
+    /** The operands of nested {@code OR}s, from left to right. */
+    static List<Expression> disjuncts(Expression condition) {
+        var all = new ArrayList<Expression>();
+        var left = new ArrayDeque<>(List.of(condition));
+        while (!left.isEmpty()) {
+            Expression next = left.pop();
+            if (next
+                            instanceof
+                            BinaryOperation(var operator, Expression first, Expression second, _)
+                    && operator == BinaryOperator.OR) {
+                left.push(second);
+                left.push(first);
+            } else {
+                all.add(next);
+            }
+        }
+        return all;
     }
 }

@@ -8,6 +8,9 @@ import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
+import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.operator.Labels;
 import dev.hedgerow.cypher.value.Budget;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +34,27 @@ public final class Statistics {
     private static final int TEXT_MAX = 256;
 
     private final GraphData graph;
+    private final Set<String> blanks;
     private final Budget budget;
     private final Map<Optional<LabelExpression>, NodeSet> nodes = new HashMap<>();
     private final Map<Optional<LabelExpression>, RelationshipSet> relationships = new HashMap<>();
     private final Map<List<Object>, Sample> samples = new HashMap<>();
 
-    public Statistics(GraphData graph, Budget budget) {
+    /**
+     * @param blanks the parameters that are expected to be null or empty
+     */
+    public Statistics(GraphData graph, Set<String> blanks, Budget budget) {
+        this.blanks = blanks;
         this.graph = graph;
         this.budget = budget;
+    }
+
+    /** Whether an expression reads a parameter that is expected to be null or empty. */
+    boolean readsBlank(@Nullable Expression expression) {
+        return expression != null
+                && ExpressionTree.contains(
+                        expression,
+                        each -> each instanceof Parameter(String name, _) && blanks.contains(name));
     }
 
     Budget budget() {

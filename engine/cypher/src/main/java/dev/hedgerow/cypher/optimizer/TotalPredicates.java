@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.LabelPredicate;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
@@ -80,6 +81,13 @@ final class TotalPredicates {
         return switch (value) {
             case Variable _ -> true;
             case PropertyAccess(Variable(String name, _), _, _) -> isEntity.test(name);
+            case FunctionCall(String name, _, List<Expression> arguments, _)
+                    when name.equalsIgnoreCase("elementId")
+                            && arguments.getFirst() instanceof Variable entity ->
+                    isEntity.test(entity.name());
+            case FunctionCall(String name, _, List<Expression> arguments, _)
+                    when name.equals("coalesce") ->
+                    arguments.stream().allMatch(each -> isValue(each, isEntity));
             case ListLiteral(List<Expression> items) ->
                     items.stream().allMatch(each -> isValue(each, isEntity));
             default -> isConstant(value);

@@ -178,7 +178,12 @@ final class MatchPlanner {
                                         graph.nodes().get(node)),
                                 rows);
                 case Move.Seek seek -> context.add(bindings.steps(), seek(seek), rows);
-                case Move.SemiJoin semiJoin -> semiJoin(semiJoin, rows);
+                case Move.SemiJoin(String node, Match pattern) ->
+                        apply(List.of(pattern), List.of(node), true, rows);
+                case Move.Union(List<Match> sides) -> {
+                    apply(sides, graph.introduced().stream().sorted().toList(), false, rows);
+                    graph.links().forEach(link -> links.follow(link, rows));
+                }
                 case Move.HashJoin join -> hashJoin(join, rows);
                 case Move.Follow(Link link) -> {
                     Link closing =
@@ -218,7 +223,12 @@ final class MatchPlanner {
                                                         each.property(),
                                                         each.kind(),
                                                         expressions.compile(
-                                                                each.value(), bindings.scope())))
+                                                                each.value(), bindings.scope()),
+                                                        each.unless() == null
+                                                                ? null
+                                                                : expressions.compile(
+                                                                        each.unless(),
+                                                                        bindings.scope())))
                                         .toList())
                         .toList();
         Demand.Top top = seek.order();
@@ -231,14 +241,21 @@ final class MatchPlanner {
                 top != null
                         || alternatives.stream()
                                 .flatMap(List::stream)
-                                .anyMatch(each -> entities.isIndexed(each.property())));
+                                .anyMatch(each ->
+                                        each.property().equals(EntityScan.IDENTITY)
+                                                || entities.isIndexed(each.property())));
     }
 
-    private void semiJoin(Move.SemiJoin join, double rows) {
+    /** Binds some variables to their values in the matches of other patterns. */
+    private void apply(List<Match> patterns, List<String> names, boolean distinct, double rows) {
         double input = context.rows();
-        Slot found = context.slot(Slot.Kind.VALUE);
+        List<QueryPlan.Column> columns =
+                names.stream()
+                        .map(each -> new QueryPlan.Column(each, context.slot(Slot.Kind.VALUE)))
+                        .toList();
+        List<Slot> found = columns.stream().map(QueryPlan.Column::slot).toList();
         var parts = new ArrayList<Pipeline>();
-        for (Match pattern : join.patterns()) {
+        for (Match pattern : patterns) {
             context.setRows(input);
             Plan inner =
                     plan(
@@ -247,17 +264,33 @@ final class MatchPlanner {
                             List.of(pattern),
                             bindings.scope().imported(),
                             Demand.ROWS);
-            CompiledExpression node =
-                    expressions.compile(
-                            new Variable(join.variable(), Position.START), inner.scope());
-            inner.steps().add(new Project(List.of(new SlotAssignment(found, node))));
-            parts.add(context.pipeline(inner.steps(), List.of(found), input));
+            inner.steps()
+                    .add(
+                            new Project(
+                                    columns.stream()
+                                            .map(each ->
+                                                    new SlotAssignment(
+                                                            each.slot(),
+                                                            expressions.compile(
+                                                                    new Variable(
+                                                                            each.name(),
+                                                                            Position.START),
+                                                                    inner.scope())))
+                                            .toList()));
+            parts.add(context.pipeline(inner.steps(), found, input));
         }
-        var union =
-                new QueryPlan(parts, true, List.of(new QueryPlan.Column(join.variable(), found)));
-        context.add(bindings.steps(), new Apply(union, false, true, List.of(found)), rows);
-        bindings.steps()
-                .add(new ValueToEntity(found, bindings.introduce(join.variable(), Slot.Kind.NODE)));
+        context.add(
+                bindings.steps(),
+                new Apply(new QueryPlan(parts, distinct, columns), false, true, found),
+                rows);
+        for (QueryPlan.Column each : columns) {
+            Slot.Kind kind =
+                    graph.nodes().containsKey(each.name())
+                            ? Slot.Kind.NODE
+                            : Slot.Kind.RELATIONSHIP;
+            bindings.steps()
+                    .add(new ValueToEntity(each.slot(), bindings.introduce(each.name(), kind)));
+        }
     }
 
     private void hashJoin(Move.HashJoin join, double rows) {

@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.execution.Execution.PropertyKey;
 import dev.hedgerow.cypher.execution.Pipeline;
@@ -35,8 +34,8 @@ final class PlanContext {
     private int constants;
     private int randomCalls;
 
-    PlanContext(GraphData graph, Procedures procedures, Budget budget) {
-        this.statistics = new Statistics(graph, budget);
+    PlanContext(Statistics statistics, Procedures procedures, Budget budget) {
+        this.statistics = statistics;
         this.procedures = procedures;
         this.budget = budget;
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression;
@@ -24,6 +23,7 @@ import dev.hedgerow.cypher.operator.Unwind;
 import dev.hedgerow.cypher.optimizer.Demand;
 import dev.hedgerow.cypher.optimizer.MatchGroup;
 import dev.hedgerow.cypher.optimizer.PredicatePushdown;
+import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.SubqueryImports;
@@ -50,19 +50,20 @@ public final class QueryPlanner {
     /** A plan with what an execution has to provide for it. */
     public record Planned(QueryPlan plan, PlanLayout layout) {}
 
-    private QueryPlanner(GraphData graph, Procedures procedures, Budget budget) {
-        this.context = new PlanContext(graph, procedures, budget);
+    private QueryPlanner(Statistics statistics, Procedures procedures, Budget budget) {
+        this.context = new PlanContext(statistics, procedures, budget);
         this.expressions = new ExpressionCompiler(context, this);
     }
 
     /**
      * Plans a query that has been checked.
      *
-     * @param graph decides the order of the steps by its sizes; the plan can run on other versions
+     * @param statistics decide the order of the steps; the plan can run on other versions
      * @param budget its deadline is the one for planning
      */
-    public static Planned plan(Query query, GraphData graph, Procedures procedures, Budget budget) {
-        var planner = new QueryPlanner(graph, procedures, budget);
+    public static Planned plan(
+            Query query, Statistics statistics, Procedures procedures, Budget budget) {
+        var planner = new QueryPlanner(statistics, procedures, budget);
         QueryPlan plan = planner.plan(query, _ -> Scope.EMPTY, false, true);
         return new Planned(plan, planner.context.layout());
     }

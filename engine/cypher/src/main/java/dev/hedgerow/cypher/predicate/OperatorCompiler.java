@@ -88,6 +88,10 @@ public final class OperatorCompiler {
         if (right instanceof EntityProperty property && isConstant(comparison.terms().getFirst())) {
             return new PropertyComparison(property, operator.swapped(), left, vectors.getAsInt());
         }
+        if (left instanceof EntityProperty first && right instanceof EntityProperty second) {
+            return new PropertyPairComparison(
+                    first, operator, second, vectors.getAsInt(), vectors.getAsInt());
+        }
         if ((operator == ComparisonOperator.EQUAL || operator == ComparisonOperator.NOT_EQUAL)
                 && comparison.terms().getFirst() instanceof Variable(String first, _)
                 && comparison.terms().getLast() instanceof Variable(String second, _)
