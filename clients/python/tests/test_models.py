@@ -23,6 +23,7 @@ SOURCES = {
     "Commit": ["Commit", "WriteResult"],
     "Failure": ["OperationError"],
     "GraphInfo": ["Graph"],
+    "Import": ["ImportProposal", "LoadedImport"],
     "Side": ["ConflictSide"],
 }
 SCALARS = {str: "string", datetime: "string", int: "integer", float: "number", bool: "boolean"}

@@ -153,6 +153,17 @@ def write_rows(kind: str, name: str, data: Frame, target: IO[bytes]) -> int:
     return count
 
 
+def write_records(name: str, data: Frame, target: IO[bytes]) -> None:
+    """Writes data as a JSONL file for an import, one flat object a line."""
+    for number, values in enumerate(_records(data), 1):
+        try:
+            target.write(f"{_dump(values)}\n".encode())
+        except (TypeError, ValueError) as error:
+            raise InvalidRequestError(
+                f"Row {number} of {name} cannot be sent: {error}", code="invalid_request"
+            ) from error
+
+
 def _row(kind: str, name: str, values: dict[str, Any]) -> str:
     if kind == "type":
         return f'"data": {_dump(values)}'

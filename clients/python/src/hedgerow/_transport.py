@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import json
+import os
 import socket
 import time
 import uuid
 import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
 
@@ -24,6 +26,7 @@ T = TypeVar("T")
 
 #: After these codes, the node asks to repeat the call.
 _REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded"})
+_PAGE = 1000
 _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
 #: How long a branch stays locked for the load of a node that is lost, in seconds.
@@ -48,6 +51,7 @@ class Call:
     Attributes:
         body: A value for JSON, or a function that returns it for each attempt.
         files: Names and content of files. They are read from the start for each attempt.
+        content: The body as it is, read from the start for each attempt.
         key: The idempotency key of a write. ``None`` for a read.
     """
 
@@ -59,6 +63,7 @@ class Call:
     files: Sequence[tuple[str, IO[bytes]]] = ()
     accept: str = "application/json"
     key: str | None = None
+    content: IO[bytes] | None = None
 
 
 def new_key() -> str:
@@ -184,12 +189,16 @@ class Transport:
         for name, content in call.files:
             content.seek(0)
             files.append(("file", (name, content, "application/octet-stream")))
+        if call.content is not None:
+            call.content.seek(0)
+            headers["Content-Type"] = "application/octet-stream"
         return self._http.build_request(
             call.method,
             url + call.path,
             params={name: value for name, value in call.query.items() if value is not None},
             headers=headers,
             json=call.body() if callable(call.body) else call.body,
+            content=call.content,
             data=dict(call.fields) or None,
             files=files or None,
         )
@@ -261,6 +270,43 @@ def lines(response: httpx.Response) -> Iterator[bytes]:
             begun = [others[-1]]
     if last := b"".join(begun):
         yield last
+
+
+def pages(
+    transport: Transport, address: str, name: str, limit: int | None = None, **query: Any
+) -> Iterator[Any]:
+    """The items of all pages, at most ``limit``."""
+    after = None
+    left = limit
+    while left is None or left > 0:
+        size = _PAGE if left is None else min(left, _PAGE)
+        page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
+        yield from page[name]
+        after = page.get("next")
+        left = None if left is None else left - len(page[name])
+        if after is None:
+            return
+
+
+def download(transport: Transport, call: Call, file: str | os.PathLike[str]) -> httpx.Headers:
+    """Writes a response of JSON lines to a file, which appears only when it is complete."""
+    target = Path(file)
+    partial = target.with_name(f"{target.name}.{new_key()[:8]}.part")
+
+    def read(response: httpx.Response) -> httpx.Headers:
+        with closing(response), partial.open("wb") as output:
+            for line in lines(response):
+                if line.startswith(b'{"problem":'):
+                    raise error_of(json.loads(line)["problem"], write=False, key=None)
+                output.write(line + b"\n")
+        return response.headers
+
+    try:
+        headers = transport.send(replace(call, accept="application/x-ndjson"), read)
+        partial.replace(target)
+        return headers
+    finally:
+        partial.unlink(missing_ok=True)
 
 
 def json_lines(response: httpx.Response) -> Iterator[Any]:

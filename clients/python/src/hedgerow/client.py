@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+import tempfile
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import timedelta
+from pathlib import Path
 from types import TracebackType
 from typing import Any, Literal
 
 from ._address import find
+from ._frames import Frame, write_records
 from ._json import build
-from ._transport import Call, Transport, new_key, path
-from .errors import InvalidRequestError
-from .graph import Graph, pages, schema_text
-from .models import GraphInfo
-from .operation import Operation, operation_of
+from ._transport import Call, Transport, new_key, pages, path
+from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .graph import Graph, schema_text
+from .models import GraphInfo, Import, Token
+from .operation import Operation, await_written, operation_of
 
 
 class Client:
@@ -61,6 +66,90 @@ class Client:
         body = {"name": name, **schema_text(schema)}
         self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
         return self.graph(name)
+
+    def import_frames(
+        self,
+        name: str,
+        frames: Mapping[str, Frame],
+        *,
+        message: str | None = None,
+        progress: bool | None = None,
+    ) -> Import:
+        """Makes a graph of frames without a schema, as ``hedgerow import`` does of files.
+
+        The node infers types, keys and relationships from the names of the frames and from their
+        values. If the graph exists, the rows go to a new branch with a review.
+        """
+        try:
+            self.graph(name).info()
+            exists = True
+        except NotFoundError:
+            exists = False
+        address = path("imports", new_key())
+        try:
+            for table, data in frames.items():
+                with tempfile.TemporaryFile() as file:
+                    write_records(table, data, file)
+                    part = path("files", f"{table}.jsonl").removeprefix("/v1")
+                    self._transport.json(Call("PUT", address + part, content=file))
+            choices = {"graph": name} if exists else {}
+            proposal = self._transport.json(Call("POST", address + "/proposal", body=choices))
+            body = {"graph": name, "create": not exists, "message": message or "Import frames"}
+            call = Call("POST", address + "/load", body=body, key=new_key())
+            loaded = await_written(call, self._transport, f"import {name}", progress)
+            return build(Import, proposal | loaded)
+        finally:
+            with suppress(HedgerowError):
+                self._transport.json(Call("DELETE", address))
+
+    def load_dump(
+        self, name: str, file: str | os.PathLike[str], *, key: str | None = None
+    ) -> Graph:
+        """Creates a graph from a file of :meth:`Graph.dump`. Needs the right to administer."""
+        with Path(file).open("rb") as content:
+            call = Call("PUT", path("graphs", name, "dump"), content=content, key=key or new_key())
+            self._transport.json(call)
+        return self.graph(name)
+
+    def tokens(self) -> list[Token]:
+        """The access tokens of the tenant, oldest first, without their secrets."""
+        return [build(Token, each) for each in pages(self._transport, path("tokens"), "tokens")]
+
+    def create_token(
+        self,
+        name: str,
+        right: Literal["read", "write", "administer"],
+        *,
+        graphs: Sequence[str] | None = None,
+        branches: str | None = None,
+        valid: timedelta | None = None,
+        key: str | None = None,
+    ) -> Token:
+        """Creates an access token. Only this result has its ``secret``.
+
+        Args:
+            name: The actor of its commits.
+            right: Each right includes those before it.
+            graphs: The only graphs that it sees. Default: all.
+            branches: The prefix of the branches that it can write, such as ``agent/``.
+            valid: How long it is valid. Default: until it is revoked.
+            key: The idempotency key.
+        """
+        given = {
+            "name": name,
+            "right": right,
+            "graphs": [graphs] if isinstance(graphs, str) else graphs,
+            "branches": branches,
+            "validSeconds": None if valid is None else round(valid.total_seconds()),
+        }
+        body = {field: value for field, value in given.items() if value is not None}
+        call = Call("POST", path("tokens"), body=body, key=key or new_key())
+        return build(Token, self._transport.json(call))
+
+    def revoke_token(self, token: Token | str, *, key: str | None = None) -> None:
+        """Revokes a token, given it or its id. The next request with it is refused."""
+        address = path("tokens", token if isinstance(token, str) else token.id)
+        self._transport.json(Call("DELETE", address, key=key or new_key()))
 
     def operations(
         self,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import tempfile
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack, suppress
 from datetime import date, datetime
 from pathlib import Path
@@ -14,7 +14,7 @@ import httpx
 
 from ._frames import Frame, write_rows
 from ._json import build
-from ._transport import Call, Transport, new_key, path
+from ._transport import Call, Transport, download, new_key, pages, path
 from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
@@ -22,18 +22,19 @@ from .models import (
     Diff,
     GraphInfo,
     MergePreview,
+    NodeChange,
     Release,
     Resolution,
     Schema,
+    Tag,
 )
 from .operation import Operation, await_written, operation_of
 from .result import Result, ResultStream
+from .reviews import Reviews
 from .values import encode
 
-#: A branch, the id of a commit, or a time.
+#: A branch, a tag, the id of a commit, or a time.
 View: TypeAlias = str | datetime | date
-
-_PAGE = 1000
 
 
 class _QueryBody:
@@ -235,6 +236,115 @@ class Graph:
         found = pages(self._transport, self._path("commits"), "commits", limit, on=at)
         return [build(Commit, each) for each in found]
 
+    def history(
+        self, type: str, key: Any, *, at: str = "main", limit: int = 100
+    ) -> list[NodeChange]:
+        """The commits that changed a node, newest first. A composite key is a tuple."""
+        text = ",".join(map(str, key)) if isinstance(key, (tuple, list)) else str(key)
+        address = self._path("nodes", type, text, "history")
+        return [
+            build(NodeChange, each)
+            for each in pages(self._transport, address, "commits", limit, on=at)
+        ]
+
+    def tags(self) -> list[Tag]:
+        """The tags, ordered by name."""
+        return [build(Tag, each) for each in pages(self._transport, self._path("tags"), "tags")]
+
+    def create_tag(
+        self, name: str, at: View = "main", *, message: str = "", key: str | None = None
+    ) -> Tag:
+        """Names a commit, and keeps it readable whatever the retention is."""
+        body = {"name": name, "at": view(at), "message": message}
+        return build(Tag, self._post("tags", body, key))
+
+    def delete_tag(self, name: str, *, key: str | None = None) -> None:
+        """Deletes a tag. This needs the right to administer."""
+        self._transport.json(Call("DELETE", self._path("tags", name), key=key or new_key()))
+
+    def restore(
+        self,
+        to: View,
+        *,
+        at: str = "main",
+        preview: bool = False,
+        if_head: str | None = None,
+        message: str | None = None,
+        progress: bool | None = None,
+        key: str | None = None,
+    ) -> Commit:
+        """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit."""
+        body = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
+        if preview:
+            return build(Commit, self._post("restore", _given(body | {"preview": True}), key))
+        return self._written("restore", body, progress, key)
+
+    def revert(
+        self,
+        commit: str,
+        *,
+        at: str = "main",
+        policy: Literal["manual", "ours", "theirs"] = "manual",
+        resolutions: Iterable[Resolution] = (),
+        if_head: str | None = None,
+        message: str | None = None,
+        progress: bool | None = None,
+        key: str | None = None,
+    ) -> Commit:
+        """Undoes one commit of the branch ``at`` with a new commit. Later changes stay.
+
+        Where they changed the same values, it raises a ``MergeConflictError`` as :meth:`merge`
+        does. *Theirs* is then the state before the commit.
+        """
+        body = _pick(commit, at, policy, resolutions) | {"ifHead": if_head, "message": message}
+        return self._written("revert", body, progress, key)
+
+    def preview_revert(self, commit: str, *, at: str = "main") -> MergePreview:
+        """What :meth:`revert` would change, and its conflicts. Changes nothing."""
+        return build(MergePreview, self._post("revert/preview", {"commit": commit, "on": at}, None))
+
+    def cherry_pick(
+        self,
+        commit: str,
+        *,
+        at: str = "main",
+        policy: Literal["manual", "ours", "theirs"] = "manual",
+        resolutions: Iterable[Resolution] = (),
+        if_head: str | None = None,
+        message: str | None = None,
+        progress: bool | None = None,
+        key: str | None = None,
+    ) -> Commit:
+        """Repeats one commit of any branch on the branch ``at``. Conflicts are as in a merge."""
+        body = _pick(commit, at, policy, resolutions) | {"ifHead": if_head, "message": message}
+        return self._written("cherry-pick", body, progress, key)
+
+    def preview_cherry_pick(self, commit: str, *, at: str = "main") -> MergePreview:
+        """What :meth:`cherry_pick` would change, and its conflicts. Changes nothing."""
+        body = {"commit": commit, "on": at}
+        return build(MergePreview, self._post("cherry-pick/preview", body, None))
+
+    def fork(
+        self, name: str, at: View = "main", *, progress: bool | None = None, key: str | None = None
+    ) -> Graph:
+        """Creates an independent graph with the schema and rows of a view, without history."""
+        self._written("fork", {"name": name, "at": view(at)}, progress, key)
+        return Graph(self._transport, name)
+
+    def export(self, file: str | os.PathLike[str], at: View = "main") -> str:
+        """Writes all nodes and edges of a view to a JSONL file. Returns the commit."""
+        call = Call("GET", self._path("export"), {"at": view(at)})
+        return download(self._transport, call, file)["Hedgerow-Commit"]
+
+    def dump(self, file: str | os.PathLike[str]) -> None:
+        """Writes the graph with its history to a file for :meth:`Client.load_dump`."""
+        download(self._transport, Call("GET", self._path("dump")), file)
+
+    @property
+    def reviews(self) -> Reviews:
+        """The requests to merge a branch."""
+        return Reviews(self._transport, self.name)
+
     def diff(self, before: View, after: View = "main", *, limit: int = 100) -> Diff:
         """The rows that differ between two views, with at most ``limit`` of them in detail."""
         return build(
@@ -343,12 +453,29 @@ class Graph:
     def _path(self, *segments: str) -> str:
         return path("graphs", self.name, *segments)
 
+    def _written(
+        self, action: str, body: Mapping[str, Any], progress: bool | None, key: str | None
+    ) -> Commit:
+        call = Call("POST", self._path(action), body=_given(body), key=key or new_key())
+        return build(
+            Commit, await_written(call, self._transport, f"{action} {self.name}", progress)
+        )
+
     def _get(self, *segments: str, **query: Any) -> Any:
         return self._transport.json(Call("GET", self._path(*segments), query))
 
     def _post(self, segment: str, body: Any, key: str | None) -> Any:
         call = Call("POST", self._path(*segment.split("/")), body=body, key=key or new_key())
         return self._transport.json(call)
+
+
+def _given(body: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in body.items() if value is not None}
+
+
+def _pick(commit: str, at: str, policy: str, resolutions: Iterable[Resolution]) -> dict[str, Any]:
+    settled = [each._json() for each in resolutions]
+    return {"commit": commit, "on": at, "policy": policy, "resolutions": settled}
 
 
 def view(at: View) -> str:
@@ -364,7 +491,7 @@ def view(at: View) -> str:
 
 def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
     """The text of a schema, with the name of its file."""
-    if isinstance(schema, str) and ("\n" in schema or "{" in schema):
+    if isinstance(schema, str) and ("\n" in schema or "{" in schema or not schema.strip()):
         return {"schema": schema}
     file = Path(schema)
     try:
@@ -373,19 +500,3 @@ def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
         raise InvalidRequestError(
             f"The schema {file} cannot be read: {error.strerror}", code="input_output"
         ) from error
-
-
-def pages(
-    transport: Transport, address: str, name: str, limit: int | None = None, **query: Any
-) -> Iterator[Any]:
-    """The items of all pages, at most ``limit``."""
-    after = None
-    left = limit
-    while left is None or left > 0:
-        size = _PAGE if left is None else min(left, _PAGE)
-        page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
-        yield from page[name]
-        after = page.get("next")
-        left = None if left is None else left - len(page[name])
-        if after is None:
-            return

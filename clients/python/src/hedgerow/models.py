@@ -130,6 +130,30 @@ class Branch:
     created_at: datetime | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class Tag:
+    """A permanent name for a commit. Methods accept it as ``at``."""
+
+    name: str
+    commit: str
+    created_at: datetime
+    actor: str
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class NodeChange:
+    """A commit that changed a node. For a merge, ``merged`` has the changes that it brought."""
+
+    commit: str
+    branch: str
+    at: datetime
+    actor: str
+    message: str
+    changes: tuple[Change, ...]
+    merged: tuple[NodeChange, ...]
+
+
 @dataclass(frozen=True, slots=True, repr=False)
 class Diff:
     """The rows that differ between two views.
@@ -205,6 +229,7 @@ class Conflict:
     ours: Side = Side()
     theirs: Side = Side()
     problem: str = ""
+    digest: str = ""
 
     def take(self, side: Literal["ours", "theirs", "base"]) -> Resolution:
         """Settles the conflict with the value of one side."""
@@ -268,6 +293,88 @@ class MergePreview:
             names = ("conflict", "property", "base", "ours", "theirs")
             html += html_table(names, rows, count_text(len(self.conflicts), "conflict"))
         return html
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewEffect:
+    """What the merge of a review would do now, with its decisions."""
+
+    from_commit: str
+    into_commit: str
+    decisions: str
+    counts: dict[str, Counts]
+    open_conflicts: int
+    violations: tuple[Violation, ...]
+    failed_checks: tuple[str, ...]
+    objection: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewReturn:
+    """The message of a reviewer to the author."""
+
+    actor: str
+    at: datetime
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Review:
+    """A request to merge a branch. ``merged`` is the commit of the merge."""
+
+    id: str
+    from_: str
+    into: str
+    title: str
+    message: str
+    author: str
+    created_at: datetime
+    commit: str
+    state: Literal["open", "returned", "merged", "closed"]
+    effect: ReviewEffect | None = None
+    returned: ReviewReturn | None = None
+    reason: str | None = None
+    merged: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RowProblem:
+    """Rows of an import that could not be loaded as they are, such as repeated keys."""
+
+    kind: str
+    table: str
+    column: str
+    rows: int
+    examples: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Import:
+    """The result of an import.
+
+    Attributes:
+        schema: What the node has inferred, in the schema language.
+        review: For a graph that existed: the review that merges the rows into ``main``.
+    """
+
+    written: Commit | None = None
+    schema: str = ""
+    problems: tuple[RowProblem, ...] = ()
+    review: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Token:
+    """An access token. Only the response to its creation has the ``secret``."""
+
+    id: str
+    name: str
+    right: Literal["read", "write", "administer"]
+    created_at: datetime
+    secret: str | None = field(default=None, repr=False, metadata={"json": "token"})
+    graphs: tuple[str, ...] | None = None
+    branches: str | None = None
+    expires_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -99,7 +99,7 @@ final class CommandTree {
             case "freshness", "warm" -> new FreshnessCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
-            case "history" -> new HistoryCommands(session);
+            case "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
             case "instance" -> new InstanceCommands(session);
             case "key" -> new KeyCommands(session);
@@ -111,6 +111,7 @@ final class CommandTree {
             case "schema" -> new SchemaCommands(session);
             case "status", "version" -> new NodeCommands(session);
             case "table" -> new TableCommands(session);
+            case "tag" -> new TagCommands(session);
             case "token" -> new TokenCommands(session);
             case "use" -> new UseCommands(session);
             case "volume" -> new VolumeCommands(session);

@@ -16,6 +16,9 @@ import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import java.io.FileNotFoundException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +73,28 @@ public final class GraphClient {
     public History.Branch deleteBranch(String name) {
         String path = path("/branches/" + Paths.segment(name));
         return transport.delete(path, null, History.Branch.class);
+    }
+
+    /** All tags, ordered by name. */
+    public List<History.Tag> tags() {
+        var all = new ArrayList<History.Tag>();
+        Optional<String> after = Optional.empty();
+        do {
+            Paths path = Paths.graph(graph, "/tags").with("after", after);
+            History.Tags page = transport.get(path.toString(), History.Tags.class);
+            all.addAll(page.tags());
+            after = page.next();
+        } while (after.isPresent());
+        return all;
+    }
+
+    public History.Tag createTag(History.CreateTag tag) {
+        return transport.post(path("/tags"), tag, null, History.Tag.class);
+    }
+
+    public History.DeletedTag deleteTag(String name) {
+        return transport.delete(
+                path("/tags/" + Paths.segment(name)), null, History.DeletedTag.class);
     }
 
     /** Sets whether only merges of reviews, and administrators, can change a branch. */
@@ -220,6 +245,54 @@ public final class GraphClient {
     public WriteResult restore(History.Restore restore, Consumer<Operation.Progress> progress) {
         var request = transport.withKey(transport.request(path("/restore")), null);
         return LongRunningCall.await(transport, Transport.posting(request, restore), progress);
+    }
+
+    /** The ways to apply one commit to a branch. */
+    public enum Pick {
+        /** Undoes it. */
+        REVERT("/revert"),
+        /** Repeats it. */
+        CHERRY_PICK("/cherry-pick");
+
+        private final String path;
+
+        Pick(String path) {
+            this.path = path;
+        }
+    }
+
+    /** Reverts or cherry-picks a commit. Fails with {@code merge_conflict} like a merge. */
+    public WriteResult pick(Pick kind, History.Pick pick, Consumer<Operation.Progress> progress) {
+        var request = transport.withKey(transport.request(path(kind.path)), null);
+        return LongRunningCall.await(transport, Transport.posting(request, pick), progress);
+    }
+
+    /** Previews a revert or cherry-pick. Changes nothing. */
+    public History.MergePreview previewPick(Pick kind, String commit, String branch) {
+        var body =
+                new History.PreviewPick(
+                        commit, Optional.of(branch), Optional.empty(), Optional.empty());
+        return transport.post(path(kind.path + "/preview"), body, null, History.MergePreview.class);
+    }
+
+    /** Creates an independent graph with the schema and the rows of a view. */
+    public WriteResult fork(History.Fork fork, Consumer<Operation.Progress> progress) {
+        var request = transport.withKey(transport.request(path("/fork")), null);
+        return LongRunningCall.await(transport, Transport.posting(request, fork), progress);
+    }
+
+    /** The lines of a dump of the graph with its history. The caller closes the stream. */
+    public Export dump() {
+        return Export.open(transport, path("/dump"));
+    }
+
+    /** Creates this graph from a file with the lines of a {@link #dump}. */
+    public Graph loadDump(Path file) throws FileNotFoundException {
+        return transport.put(
+                path("/dump"),
+                BodyPublishers.ofFile(file),
+                "application/octet-stream",
+                Graph.class);
     }
 
     /** Asks for the merge of a branch, for callers that may not merge it themselves. */

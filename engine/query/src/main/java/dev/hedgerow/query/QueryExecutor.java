@@ -250,7 +250,7 @@ final class QueryExecutor {
             if (e.failure() != Failure.CYPHER_INVALID
                     || call.request().merged().isPresent()
                     || !(call.at() instanceof ViewAddress.Head(String branch))
-                    || call.graph().branch(branch).schemaVersion() == read.schema().version()) {
+                    || call.graph().schema(branch).version() == read.schema().version()) {
                 throw e;
             }
             PreparedQuery atHead = planner.apply(version(call, call.at()));

@@ -91,7 +91,10 @@ public final class Releases {
     private static Optional<Release> find(Reader reader, Graph graph, String branch) {
         return reader.get(QueryKeys.release(graph.id(), branch))
                 .map(entry -> entry.record(fields -> new Stored(fields, branch)))
-                .filter(stored -> stored.created.equals(graph.branch(branch).created()))
+                .filter(stored ->
+                        graph.findBranch(branch)
+                                .filter(each -> each.created().equals(stored.created))
+                                .isPresent())
                 .map(stored -> stored.release);
     }
 

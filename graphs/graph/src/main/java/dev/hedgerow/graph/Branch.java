@@ -26,7 +26,22 @@ public record Branch(
     public static final String MAIN = "main";
 
     /**
-     * The maximum number of branches of a graph, without main.
+     * A permanent name for a commit. It can be read wherever a branch can, and keeps its commit
+     * readable.
+     *
+     * @param name unique among the tags and branches of the graph
+     * @param created the commit of the store that created the tag
+     * @param message at most 4,096 characters, may be empty
+     */
+    public record Tag(
+            String name,
+            CommitTimestamp commit,
+            CommitTimestamp created,
+            String actor,
+            String message) {}
+
+    /**
+     * The maximum number of branches of a graph, without main, or of its tags.
      *
      * @param graph of all actors together
      * @param actor of one actor

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
+import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.index.SchemaMigration;
 import dev.hedgerow.graph.load.Loader;
@@ -77,9 +78,9 @@ public final class Graph {
         return GraphKeys.all(id());
     }
 
-    /** The schema of a branch. */
+    /** The schema of a branch or tag. */
     public Schema schema(String branch) {
-        return graphContext.rows(branches.find(branch).schemaVersion()).schema();
+        return graphContext.rows(branches.schemaVersion(branch)).schema();
     }
 
     /** A version of the graph's schema, from any branch. */
@@ -296,6 +297,32 @@ public final class Graph {
         branches.delete(tx, name);
     }
 
+    /**
+     * Tags a view with one small write. The tag outlasts the retention, and the deletion of its
+     * branch.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException ALREADY_EXISTS, LIMIT_EXCEEDED
+     */
+    public void createTag(
+            Transaction tx, CreateBranch request, String message, Branch.Quota quota) {
+        new Tags(graphContext).create(tx, request, message, quota);
+    }
+
+    /** The tag with this name; fails with BRANCH_NOT_FOUND. */
+    public Branch.Tag tag(String name) {
+        return new Tags(graphContext).find(name);
+    }
+
+    /** At most {@code limit} tags after the given name, ordered by name. */
+    public List<Branch.Tag> tags(Optional<String> after, int limit) {
+        return new Tags(graphContext).list(after, limit);
+    }
+
+    /** Deletes a tag. The caller then calls {@link #purgeDeletedBranches}. */
+    public Branch.Tag deleteTag(Transaction tx, String name) {
+        return new Tags(graphContext).delete(tx, name);
+    }
+
     /** Removes the remaining rows of deleted branches. */
     public void purgeDeletedBranches() {
         branches.purgeDeletedBranches();
@@ -327,8 +354,9 @@ public final class Graph {
     }
 
     /**
-     * Merges the new commits of one branch into another, as one commit. If the changes do not fit
-     * into one transaction, other writers of the target branch get LOCKED meanwhile.
+     * Merges the new commits of one branch into another, or reverts or repeats one commit, as one
+     * commit. If the changes do not fit into one transaction, other writers of the target branch
+     * get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; HISTORY_GONE if the merge
      *     base is; WRONG_STATE if the schemas cannot be merged; LOCKED while a load or another
@@ -431,7 +459,7 @@ public final class Graph {
     /** Watches the branch's head. Create the watch, read the feed, then wait. */
     public Store.Watch watch(String branch) {
         try (var now = graphContext.store().snapshot()) {
-            var record = BranchRecord.read(now, graphContext.id(), branch);
+            var record = BranchRecord.readable(now, graphContext.id(), branch);
             var head = new BranchKeys(graphContext.id(), record.number()).head();
             return graphContext.store().watch(KeyRange.single(head));
         }

@@ -9,14 +9,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to merge one branch into another as one commit.
+ * A request for a three-way merge into a branch, as one commit.
  *
+ * @param from a branch or tag, or the id of a commit, as the source says
  * @param resolutions by the conflict's id
  * @param otherwise resolves all other conflicts
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
  */
 public record MergeRequest(
+        Source source,
         String from,
         String into,
         Map<String, Resolution> resolutions,
@@ -28,6 +30,25 @@ public record MergeRequest(
     public MergeRequest {
         CommitRequest.limitMessage(message);
         resolutions = Collections.unmodifiableMap(new LinkedHashMap<>(resolutions));
+    }
+
+    /** What is merged, and against which base. */
+    public enum Source {
+        /** The commits of a branch or tag since the merge base. */
+        BRANCH,
+        /** The state before a commit, against the commit. */
+        REVERT,
+        /** A commit, against the state before it. Later merges of its branch do not know of it. */
+        CHERRY_PICK;
+
+        /** The action in messages, such as {@code cherry-pick}. */
+        public String verb() {
+            return switch (this) {
+                case BRANCH -> "merge";
+                case REVERT -> "revert";
+                case CHERRY_PICK -> "cherry-pick";
+            };
+        }
     }
 
     /** The newest commits that the branches must have; empty for any. */
@@ -44,16 +65,30 @@ public record MergeRequest(
     /** A merge without resolutions. */
     public static MergeRequest of(String from, String into, String actor) {
         return new MergeRequest(
-                from, into, Map.of(), Optional.empty(), Heads.ANY, "", actor, Optional.empty());
+                Source.BRANCH,
+                from,
+                into,
+                Map.of(),
+                Optional.empty(),
+                Heads.ANY,
+                "",
+                actor,
+                Optional.empty());
+    }
+
+    public MergeRequest source(Source other) {
+        return new MergeRequest(
+                other, from, into, resolutions, otherwise, ifHeads, message, actor, idempotencyKey);
     }
 
     public MergeRequest resolving(Map<String, Resolution> settled) {
         return new MergeRequest(
-                from, into, settled, otherwise, ifHeads, message, actor, idempotencyKey);
+                source, from, into, settled, otherwise, ifHeads, message, actor, idempotencyKey);
     }
 
     public MergeRequest otherwise(Resolution resolution) {
         return new MergeRequest(
+                source,
                 from,
                 into,
                 resolutions,
@@ -66,7 +101,7 @@ public record MergeRequest(
 
     public MergeRequest ifHeads(Heads heads) {
         return new MergeRequest(
-                from, into, resolutions, otherwise, heads, message, actor, idempotencyKey);
+                source, from, into, resolutions, otherwise, heads, message, actor, idempotencyKey);
     }
 
     /** The merge is refused unless this is the newest commit of {@code into}. */
@@ -76,7 +111,7 @@ public record MergeRequest(
 
     public MergeRequest message(String text) {
         return new MergeRequest(
-                from, into, resolutions, otherwise, ifHeads, text, actor, idempotencyKey);
+                source, from, into, resolutions, otherwise, ifHeads, text, actor, idempotencyKey);
     }
 
     /**

@@ -38,6 +38,8 @@
  * graph 'bc'                                 number of the next branch
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
+ * graph 'g' name                             a tag: the row of a branch, then commit and message
+ * graph 'gc', graph 'gc' actor               number of tags
  * graph 't'                                  home of idempotency keys
  * graph branch 'n' type key…                 node: byte 01, then the row's tuple
  * graph branch 'e' type (from) (to) key…     edge: the same

@@ -150,6 +150,7 @@ public final class TestGraph implements AutoCloseable {
     public static MergeRequest repeatableMerge(String branch) {
         var key = new IdempotencyKey("m1", Environment.system().clock().instant());
         return new MergeRequest(
+                MergeRequest.Source.BRANCH,
                 branch,
                 Branch.MAIN,
                 Map.of(),

@@ -50,6 +50,33 @@ public final class History {
     @SchemaName("BranchPage")
     public record Branches(String graph, List<Branch> branches, Optional<String> next) {}
 
+    /** A permanent name for a commit. It can be read wherever a branch can. */
+    public record Tag(
+            String graph,
+            String name,
+            String commit,
+            Instant createdAt,
+            String actor,
+            String message) {}
+
+    /** A page of tags. {@code next} is the position of the next page, empty on the last one. */
+    @SchemaName("TagPage")
+    public record Tags(String graph, List<Tag> tags, Optional<String> next) {}
+
+    /**
+     * A request to create a tag.
+     *
+     * @param name unique among the tags and branches of the graph
+     * @param at a view. Default: {@code main}.
+     */
+    public record CreateTag(
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
+            Optional<String> at,
+            @Constraint(max = 4096) Optional<String> message) {}
+
+    /** A deleted tag and the commit that it named. */
+    public record DeletedTag(String graph, String name, String commit) {}
+
     /**
      * One commit of a branch.
      *
@@ -255,7 +282,7 @@ public final class History {
     /**
      * A request to restore a branch.
      *
-     * @param at a commit in the history of the branch, or a time
+     * @param at a commit or tag in the history of the branch, or a time
      * @param on the branch to restore. Default: {@code main}.
      * @param ifHead the restore is refused if the branch has another head
      * @param preview whether to write nothing and list the first 1,000 changes
@@ -320,6 +347,47 @@ public final class History {
                     message);
         }
     }
+
+    /**
+     * A request to revert or to cherry-pick one commit. In conflicts, {@code ours} is the branch,
+     * and {@code theirs} what the request would set.
+     *
+     * @param on the branch that gets the new commit. Default: {@code main}.
+     * @param policy the default for conflicts without a resolution. {@code manual} refuses the
+     *     request.
+     * @param ifHead the request is refused if the branch has another head
+     */
+    public record Pick(
+            String commit,
+            Optional<String> on,
+            Optional<List<Resolution>> resolutions,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            Optional<String> ifHead,
+            @Constraint(max = 4096) Optional<String> message) {}
+
+    /**
+     * A request to preview a revert or a cherry-pick. {@code limit} and {@code after} select
+     * conflicts.
+     *
+     * @param on default: {@code main}
+     * @param limit the maximum number of listed conflicts
+     * @param after the {@code next} of the page of conflicts before
+     */
+    public record PreviewPick(
+            String commit,
+            Optional<String> on,
+            @Constraint(min = 0, max = 1000, byDefault = "1000") Optional<Integer> limit,
+            Optional<String> after) {}
+
+    /**
+     * A request to fork a graph.
+     *
+     * @param name of the new graph
+     * @param at a view. Default: {@code main}.
+     */
+    public record Fork(
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
+            Optional<String> at) {}
 
     /**
      * The resolution of one conflict.

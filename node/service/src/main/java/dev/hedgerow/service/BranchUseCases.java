@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists branches and their history, creates, restores and deletes them. */
+/** Lists branches, tags and history; creates, restores and deletes branches and tags. */
 public final class BranchUseCases {
     /** The maximum number of branches whose changes are signalled. */
     private static final int WATCHED_MAX = 1_000;
+
+    /** Every merge reads the rows of all tags. */
+    private static final Branch.Quota TAGS = new Branch.Quota(10_000, 5_000);
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
@@ -91,11 +94,13 @@ public final class BranchUseCases {
     public BranchDetails details(Principal principal, String graph, Branch branch) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
         boolean mayMerge = Authorizer.mayWrite(principal, branch);
+        // a branch that starts at a tag can outlive its parent
+        Optional<String> parent = branch.parent().filter(name -> open.findBranch(name).isPresent());
         return new BranchDetails(
                 branch,
                 open.head(branch.name()),
-                branch.parent().map(parent -> open.missingCommits(parent, branch.name())).orElse(0),
-                branch.parent().map(parent -> open.missingCommits(branch.name(), parent)).orElse(0),
+                parent.map(name -> open.missingCommits(name, branch.name())).orElse(0),
+                parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
                 open.log(branch.name(), Optional.empty(), 1).stream().findFirst(),
                 mayMerge && authorizer.mayCommit(principal, open, branch.name()),
                 mayMerge);
@@ -165,10 +170,58 @@ public final class BranchUseCases {
                 open.entry().name(), name, GraphUseCases.commit(idempotentResult.text()));
     }
 
+    /** Tags a view. A token with a branch prefix can use only names with this prefix. */
+    public Branch.Tag createTag(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress at,
+            String message,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a tag", graph);
+        authorizer.checkBranch(principal, "create a tag", name);
+        var request = CreateBranch.of(name, principal.actor()).from(at);
+        var _ =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
+                        tx -> {
+                            open.createTag(tx, request, message, TAGS);
+                            return name;
+                        });
+        return open.tag(name);
+    }
+
+    /** The tags after the given one, ordered by name. */
+    public List<Branch.Tag> tags(
+            Principal principal, String graph, Optional<String> after, int limit) {
+        return authorizer.graph(principal, AccessLevel.READ, "list tags", graph).tags(after, limit);
+    }
+
+    /**
+     * Deletes a tag. Its commit can then become unreadable, so this needs the right to administer.
+     *
+     * @return its commit
+     */
+    public CommitTimestamp deleteTag(
+            Principal principal, String graph, String name, Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "delete a tag", graph);
+        authorizer.checkBranch(principal, "delete a tag", name);
+        var deleted =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "delete tag %s %s".formatted(open.id(), name),
+                        tx -> open.deleteTag(tx, name).commit().toString());
+        open.purgeDeletedBranches();
+        return GraphUseCases.commit(deleted.text());
+    }
+
     /**
      * A request to restore the nodes and edges that a branch had earlier.
      *
-     * @param at a commit, or a time in the form that view addresses accept
+     * @param at a commit, a tag, or a time in the form that view addresses accept
      * @param message may be empty
      */
     public record Restore(
@@ -179,7 +232,7 @@ public final class BranchUseCases {
             Optional<String> key) {
         /** An unknown commit is an error, and not the state at its timestamp. */
         private ViewAddress address() {
-            return CommitTimestamp.parse(at).isPresent()
+            return !at.isEmpty() && Character.isLetter(at.charAt(0))
                     ? ViewAddress.parse(at)
                     : ViewAddress.parse(branch + "@" + at);
         }

@@ -65,6 +65,7 @@ public final class MergeUseCases {
      * @param message may be empty
      */
     public record Merge(
+            MergeRequest.Source source,
             String from,
             String into,
             Map<String, MergeRequest.Resolution> resolutions,
@@ -125,12 +126,18 @@ public final class MergeUseCases {
      * @param ifHeads the preview is refused unless the branches have these heads
      */
     public record Preview(
-            String from, String into, MergeRequest.Heads ifHeads, MergePreview.Page listing) {}
+            MergeRequest.Source source,
+            String from,
+            String into,
+            MergeRequest.Heads ifHeads,
+            MergePreview.Page listing) {}
 
     /** Previews a merge. Writes nothing. */
     public NamedPreview preview(Principal principal, String graph, Preview requested) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a merge", graph);
-        var request = MergeRequest.of(requested.from(), requested.into(), principal.actor());
+        var request =
+                MergeRequest.of(requested.from(), requested.into(), principal.actor())
+                        .source(requested.source());
         MergePreview preview =
                 serviceDependencies.charged(
                         principal, () -> open.previewMerge(request, requested.listing()));
@@ -164,9 +171,10 @@ public final class MergeUseCases {
      */
     public Merged merge(
             Principal principal, String graph, Merge merge, MergeRequest.Progress progress) {
-        Graph open = authorizer.commit(principal, "merge", graph, merge.into());
+        Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
         var request =
                 new MergeRequest(
+                        merge.source(),
                         merge.from(),
                         merge.into(),
                         merge.resolutions(),
@@ -246,6 +254,7 @@ public final class MergeUseCases {
         var decisions = reviews.decisions(open, review);
         var request =
                 new MergeRequest(
+                        MergeRequest.Source.BRANCH,
                         review.from(),
                         review.into(),
                         ReviewUseCases.merge(review, decisions).resolutions(),

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -167,13 +169,18 @@ public final class BranchCommands {
                                                     w.commit(),
                                                     rows(w.counts()))));
         } catch (ClientException e) {
-            if (!session.json() && !e.conflicts().isEmpty()) {
-                conflicts(e.conflicts()).print(session.terminal(), "  ");
-                session.print(
-                        "Resolve one with --resolve '%s=theirs', or all with --take theirs"
-                                .formatted(address(e.conflicts().getFirst())));
-            }
+            printConflicts(e);
             throw e;
+        }
+    }
+
+    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
+    void printConflicts(ClientException refusal) {
+        if (!session.json() && !refusal.conflicts().isEmpty()) {
+            conflicts(refusal.conflicts()).print(session.terminal(), "  ");
+            session.print(
+                    "Resolve one with --resolve '%s=theirs', or all with --take theirs"
+                            .formatted(address(refusal.conflicts().getFirst())));
         }
     }
 
@@ -186,17 +193,21 @@ public final class BranchCommands {
     private WriteResult merged(GraphClient calls, History.Merge merge) {
         try (ProgressBar progressBar =
                 new ProgressBar(session.terminal(), session.environment().clock())) {
-            return calls.merge(
-                    merge,
-                    progress -> {
-                        String figures = TextFormat.count(progress.done()) + " " + progress.unit();
-                        progressBar.show(
-                                "merging", progress.done(), progress.total().orElse(0L), figures);
-                    });
+            return calls.merge(merge, shown(progressBar, "merging"));
         }
     }
 
-    private static List<History.Resolution> parsed(List<String> texts) {
+    /** Shows the progress of a long write. */
+    static Consumer<Operation.Progress> shown(ProgressBar bar, String action) {
+        return progress ->
+                bar.show(
+                        action,
+                        progress.done(),
+                        progress.total().orElse(0L),
+                        TextFormat.count(progress.done()) + " " + progress.unit());
+    }
+
+    static List<History.Resolution> parsed(List<String> texts) {
         List<History.Resolution> resolutions = new ArrayList<>();
         for (String text : texts) {
             int equals = text.lastIndexOf('=');
@@ -221,16 +232,22 @@ public final class BranchCommands {
     }
 
     /** A merge may change the schema alone. */
-    private static String rows(Map<String, Counts> counts) {
+    static String rows(Map<String, Counts> counts) {
         return counts.isEmpty() ? "no rows changed" : CellFormat.counts(counts);
     }
 
     void print(History.MergePreview preview) {
+        print("Merging %s (%s) into".formatted(preview.from(), preview.fromCommit()), preview);
+    }
+
+    /**
+     * @param action the words before the name of the branch that would change
+     */
+    void print(String action, History.MergePreview preview) {
         session.print(
-                "Merging %s (%s) into %s (%s): %s, %s"
+                "%s %s (%s): %s, %s"
                         .formatted(
-                                preview.from(),
-                                preview.fromCommit(),
+                                action,
                                 preview.into(),
                                 preview.intoCommit(),
                                 rows(preview.counts()),

@@ -13,9 +13,16 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.Export;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -150,7 +157,7 @@ public final class GraphCommands {
             @Option(
                             names = "--at",
                             required = true,
-                            paramLabel = "TIME|COMMIT",
+                            paramLabel = "TIME|COMMIT|TAG",
                             description = "The state to restore; 'hedgerow log' lists the commits")
                     String at,
             @Option(names = "--preview", description = "Show what would change; write nothing")
@@ -176,19 +183,97 @@ public final class GraphCommands {
             result =
                     session.node()
                             .graph(graphAddress.graph())
-                            .restore(
-                                    restore,
-                                    progress ->
-                                            progressBar.show(
-                                                    "restoring",
-                                                    progress.done(),
-                                                    progress.total().orElse(0L),
-                                                    TextFormat.count(progress.done())
-                                                            + " "
-                                                            + progress.unit()));
+                            .restore(restore, BranchCommands.shown(progressBar, "restoring"));
         }
         return session.answer(
                 result, r -> new RowCommands(session).printWritten("Restored", r, preview));
+    }
+
+    @Command(
+            name = "fork",
+            description = "Create an independent graph with the schema and rows of a view")
+    int fork(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "NAME") String name) {
+        WriteResult result;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            result =
+                    session.node()
+                            .graph(graphAddress.graph())
+                            .fork(
+                                    new History.Fork(name, graphAddress.at()),
+                                    BranchCommands.shown(bar, "copying"));
+        }
+        return session.answer(
+                result,
+                r ->
+                        session.print(
+                                "Forked %s as %s at %s: %s"
+                                        .formatted(
+                                                graphAddress,
+                                                name,
+                                                r.commit(),
+                                                BranchCommands.rows(r.counts()))));
+    }
+
+    @Command(
+            name = "dump",
+            description = "Write a graph with its branches, tags, reviews and history to a file")
+    int dump(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "FILE") Path file)
+            throws IOException {
+        // an earlier dump stays until the new one is complete
+        Path partial = file.resolveSibling(file.getFileName() + ".part");
+        try {
+            try (Export dump = session.node().graph(graphAddress.graph()).dump();
+                    Writer target = Files.newBufferedWriter(partial);
+                    var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+                long bytes = 0;
+                for (var line = dump.next(); line.isPresent(); line = dump.next()) {
+                    target.append(line.orElseThrow()).append('\n');
+                    bytes += line.orElseThrow().length();
+                    bar.show("dumping", bytes, 0, TextFormat.bytes(bytes));
+                }
+            }
+            try (var written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+        long size = Files.size(file);
+        return session.answer(
+                Map.of("graph", graphAddress.graph(), "file", file.toString(), "bytes", size),
+                _ ->
+                        session.print(
+                                "Dumped %s to %s (%s)"
+                                        .formatted(
+                                                graphAddress.graph(),
+                                                file,
+                                                TextFormat.bytes(size))));
+    }
+
+    @Command(
+            name = "load-dump",
+            description = "Create a graph from a dump, with the same commit ids")
+    int loadDump(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "FILE") Path file)
+            throws IOException {
+        return session.answer(
+                session.node().graph(name).loadDump(file),
+                g ->
+                        session.print(
+                                "Loaded %s as %s (%s), %s at %s: %s"
+                                        .formatted(
+                                                file,
+                                                g.name(),
+                                                g.id(),
+                                                g.branch(),
+                                                g.commit(),
+                                                CellFormat.totals(g.counts()))));
     }
 
     @Command(name = "rename", description = "Rename a graph while reads and writes continue")

@@ -1,21 +1,35 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.GraphClient.Pick;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code history}, which shows who changed a node. */
+/**
+ * The commands {@code history}, which shows who changed a node, {@code revert} and {@code
+ * cherry-pick}.
+ */
 @Command
 public final class HistoryCommands {
+    private static final String PREVIEW = "Show what would change; write nothing";
+    private static final String TAKE = "Resolve all other conflicts; ours keeps the branch's value";
+    private static final String RESOLVE = "Resolve one conflict: ours, theirs or base";
+    private static final String IF_HEAD = "Reject if the branch has another newest commit";
+
     private final Session session;
 
     public HistoryCommands(Session session) {
@@ -83,5 +97,118 @@ public final class HistoryCommands {
                 CellFormat.change(change),
                 commit.commit(),
                 commit.message());
+    }
+
+    @Command(
+            name = "revert",
+            description = "Undo one commit with a new one; later changes stay",
+            footer = {"", "Example:", "  hedgerow revert shop co_0f3k2m9x7c1ab --preview"})
+    int revert(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "COMMIT") String commit,
+            @Option(names = "--preview", description = PREVIEW) boolean preview,
+            @Option(names = "--take", paramLabel = "ours|theirs", description = TAKE)
+                    Optional<String> take,
+            @Option(
+                            names = "--resolve",
+                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
+                            description = RESOLVE)
+                    List<String> resolve,
+            @Option(names = "--if-head", paramLabel = "COMMIT", description = IF_HEAD)
+                    Optional<String> ifHead,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT")
+                    Optional<String> message) {
+        return pick(
+                Pick.REVERT,
+                graphAddress,
+                preview,
+                new History.Pick(
+                        commit,
+                        Optional.of(graphAddress.branch()),
+                        Optional.ofNullable(resolve).map(BranchCommands::parsed),
+                        take,
+                        ifHead,
+                        message));
+    }
+
+    @Command(
+            name = "cherry-pick",
+            description = "Repeat one commit of any branch with a new one",
+            footer = {"", "Example:", "  hedgerow cherry-pick shop@stable co_0f3k2m9x7c1ab"})
+    int cherryPick(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "COMMIT") String commit,
+            @Option(names = "--preview", description = PREVIEW) boolean preview,
+            @Option(names = "--take", paramLabel = "ours|theirs", description = TAKE)
+                    Optional<String> take,
+            @Option(
+                            names = "--resolve",
+                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
+                            description = RESOLVE)
+                    List<String> resolve,
+            @Option(names = "--if-head", paramLabel = "COMMIT", description = IF_HEAD)
+                    Optional<String> ifHead,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT")
+                    Optional<String> message) {
+        return pick(
+                Pick.CHERRY_PICK,
+                graphAddress,
+                preview,
+                new History.Pick(
+                        commit,
+                        Optional.of(graphAddress.branch()),
+                        Optional.ofNullable(resolve).map(BranchCommands::parsed),
+                        take,
+                        ifHead,
+                        message));
+    }
+
+    private int pick(Pick kind, GraphAddress graphAddress, boolean preview, History.Pick pick) {
+        GraphClient calls = session.node().graph(graphAddress.graph());
+        var merges = new BranchCommands(session);
+        boolean reverts = kind == Pick.REVERT;
+        if (preview) {
+            if (Stream.of(pick.policy(), pick.resolutions(), pick.ifHead(), pick.message())
+                    .anyMatch(Optional::isPresent)) {
+                throw UsageErrors.of(
+                        "--preview shows the conflicts unresolved, and makes no commit: leave out the other options");
+            }
+            return session.answer(
+                    calls.previewPick(kind, pick.commit(), graphAddress.branch()),
+                    p ->
+                            merges.print(
+                                    "%s %s on"
+                                            .formatted(
+                                                    reverts ? "Reverting" : "Repeating",
+                                                    pick.commit()),
+                                    p));
+        }
+        WriteResult result;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            result =
+                    calls.pick(
+                            kind,
+                            pick,
+                            BranchCommands.shown(bar, reverts ? "reverting" : "repeating"));
+        } catch (ClientException e) {
+            merges.printConflicts(e);
+            throw e;
+        }
+        return session.answer(
+                result,
+                r ->
+                        session.print(
+                                "%s %s on %s of %s at %s: %s"
+                                        .formatted(
+                                                reverts ? "Reverted" : "Repeated",
+                                                pick.commit(),
+                                                r.branch(),
+                                                r.graph(),
+                                                r.commit(),
+                                                BranchCommands.rows(r.counts()))));
     }
 }

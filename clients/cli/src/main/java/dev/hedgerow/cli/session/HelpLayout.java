@@ -22,7 +22,8 @@ public final class HelpLayout {
                     new Section("Graphs and data", "graph schema load mutate update export"),
                     new Section("Queries", "query shell find node queries warm"),
                     new Section(
-                            "Versions", "branch review check release freshness log diff history"),
+                            "Versions",
+                            "branch tag review check release freshness log diff history revert cherry-pick"),
                     new Section("Agents and access", "mcp token"),
                     new Section("DynamoDB API", "table key"),
                     new Section(

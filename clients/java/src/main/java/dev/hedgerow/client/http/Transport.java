@@ -95,10 +95,16 @@ public final class Transport {
 
     /** Sends a write that replaces an object, with a generated idempotency key. */
     public <T> T put(String path, Object body, Class<T> type) {
-        HttpRequest.Builder request =
-                request(path)
-                        .PUT(BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body)))
-                        .header("Content-Type", "application/json");
+        return put(
+                path,
+                BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body)),
+                "application/json",
+                type);
+    }
+
+    /** The same for a body of any media type, which must be readable again for a repetition. */
+    public <T> T put(String path, HttpRequest.BodyPublisher body, String mediaType, Class<T> type) {
+        HttpRequest.Builder request = request(path).PUT(body).header("Content-Type", mediaType);
         return call(withKey(request, null), json(type));
     }
 

@@ -67,7 +67,7 @@ class RewriteMutantsTest {
                             "cypher.plan.AggregationPlanner", "&& isMatched(counted, steps)", ""),
                     new Mutant(
                             "cypher.plan.MatchPlanner",
-                            "new QueryPlan(parts, true,",
+                            "new QueryPlan(parts, distinct,",
                             "new QueryPlan(parts, false,"),
                     new Mutant("cypher.plan.MatchPlanner", "if (!used.isEmpty())", "if (false)"),
                     new Mutant(

@@ -34,13 +34,10 @@ import java.util.TreeMap;
 public final class BranchRetention {
     private BranchRetention() {}
 
-    /** The named and the detached branches, by number. */
+    /** The named and the detached branches and the tags, by number. */
     public static Map<Long, BranchRecord> retained(Reader reader, GraphId graph) {
         var branches = new TreeMap<Long, BranchRecord>();
-        for (Entry entry : reader.stream(GraphKeys.branches(graph))) {
-            var branch = BranchRecord.decode(entry.key().tuple().string(2), entry.tuple());
-            branches.put(branch.number(), branch);
-        }
+        BranchRecord.named(reader, graph).forEach(branch -> branches.put(branch.number(), branch));
         for (Entry entry : reader.stream(GraphKeys.detachedBranches(graph))) {
             var branch = BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
             branches.put(branch.number(), branch);

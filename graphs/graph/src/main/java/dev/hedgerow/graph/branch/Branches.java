@@ -77,15 +77,34 @@ public final class Branches {
     }
 
     private BranchRecord create(Transaction tx, CreateBranch request) {
-        if (BranchRecord.find(tx, graphContext.id(), request.name()).isPresent()) {
+        BranchRecord branch = fork(tx, request);
+        tx.putVersionstamped(
+                GraphKeys.GRAPH,
+                GraphKeys.branchTuple(graphContext.id(), request.name()),
+                branch.value(true));
+        tx.setIdempotentResult(Tuple.of(request.name()).encode());
+        return branch;
+    }
+
+    /** Claims the name and the fork point of a new branch or tag. The caller writes its row. */
+    BranchRecord fork(Transaction tx, CreateBranch request) {
+        boolean isTag = tx.get(GraphKeys.tag(graphContext.id(), request.name())).isPresent();
+        if (isTag || BranchRecord.find(tx, graphContext.id(), request.name()).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The graph has a branch '%s' already: choose another name"
-                            .formatted(request.name()));
+                    "The graph has a %s '%s' already: choose another name"
+                            .formatted(isTag ? "tag" : "branch", request.name()));
         }
         ResolvedView resolvedView = ResolvedView.resolve(tx, graphContext, request.from());
         BranchRecord base = resolvedView.branch();
-        if (base.ancestors().size() + 1 >= BranchRecord.DEPTH_MAX) {
+        List<BranchRecord.Ancestor> lineage = base.lineage(resolvedView.at());
+        if (tx.get(GraphKeys.tag(graphContext.id(), base.name()))
+                .filter(tag -> BranchRecord.ofTag(tag).number() == base.number())
+                .isPresent()) {
+            // a tag has no rows of its own, and can be deleted whatever was forked from it
+            lineage = lineage.subList(1, lineage.size());
+        }
+        if (lineage.size() >= BranchRecord.DEPTH_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "Branches of branches go %d deep at most: merge '%s' first"
@@ -98,19 +117,14 @@ public final class Branches {
                         base.schemaVersion(),
                         request.actor(),
                         CommitTimestamp.ZERO,
-                        base.lineage(resolvedView.at()),
+                        lineage,
                         request.rules());
         // the fork point can be older than the parent's schema
         branch =
                 BranchOverlay.snapshot(graphContext.id(), branch, tx)
                         .recordOf(graphContext.id(), branch);
-        tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                GraphKeys.branchTuple(graphContext.id(), request.name()),
-                branch.value(true));
         BranchRetention.keepForks(tx, graphContext.id(), branch);
         MergeBase.inherit(tx, graphContext.id(), branch);
-        tx.setIdempotentResult(Tuple.of(request.name()).encode());
         return branch;
     }
 
@@ -143,6 +157,13 @@ public final class Branches {
     public Branch find(String name) {
         try (var now = graphContext.store().snapshot()) {
             return BranchRecord.read(now, graphContext.id(), name).branch();
+        }
+    }
+
+    /** The schema version of a branch or tag. */
+    public int schemaVersion(String name) {
+        try (var now = graphContext.store().snapshot()) {
+            return BranchRecord.readable(now, graphContext.id(), name).schemaVersion();
         }
     }
 

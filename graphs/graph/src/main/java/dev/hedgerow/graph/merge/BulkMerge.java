@@ -64,7 +64,7 @@ final class BulkMerge {
             var listed = new ListedChanges(sides.rows(), sides.ours(), listing.changes());
             Result result = run(sides, new Wanted(request, listing), listed, _ -> {});
             return new MergePreview(
-                    sides.theirs().head(),
+                    sides.merged(),
                     sides.ours().head(),
                     sides.rows().schema(),
                     Schemas.compare(sides.targetSchema(), sides.rows().schema()),
@@ -214,7 +214,7 @@ final class BulkMerge {
     /** Publishes the merge as a commit. */
     private Counts publish(
             Transaction tx, MergeInputs sides, MergeRequest request, BulkLoad load, Result result) {
-        BranchRecord into = sides.same(tx, sides.into());
+        BranchRecord into = MergeInputs.same(tx, graphContext, sides.into());
         if (into.schemaVersion() != sides.into().schemaVersion() || !sides.isCurrent(tx, into)) {
             throw new ConcurrentChange();
         }

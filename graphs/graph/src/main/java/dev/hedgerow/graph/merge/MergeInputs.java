@@ -69,6 +69,11 @@ abstract class MergeInputs implements AutoCloseable {
     /** The state that is merged into the branch. */
     abstract BranchOverlay theirs();
 
+    /** The commit that is merged. */
+    CommitTimestamp merged() {
+        return theirs().head();
+    }
+
     /** The state with which both are compared. */
     abstract MergeBase.State base();
 
@@ -105,8 +110,8 @@ abstract class MergeInputs implements AutoCloseable {
     }
 
     /** The branch as the transaction reads it. Fails if it was deleted. */
-    final BranchRecord same(Transaction tx, BranchRecord branch) {
-        BranchRecord current = BranchRecord.read(tx, graphContext.id(), branch.name());
+    static BranchRecord same(Transaction tx, GraphContext graphContext, BranchRecord branch) {
+        BranchRecord current = BranchRecord.readable(tx, graphContext.id(), branch.name());
         if (current.number() != branch.number()) {
             throw HedgerowException.of(
                     Failure.BRANCH_NOT_FOUND,

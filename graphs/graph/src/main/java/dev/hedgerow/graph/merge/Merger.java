@@ -119,10 +119,10 @@ public final class Merger {
             }
         }
         return new MergePreview(
-                attempt.theirs.head(),
+                attempt.source.commit(),
                 attempt.ours.head(),
                 attempt.rowMapper.schema(),
-                attempt.schema.steps(),
+                attempt.source.schema().steps(),
                 tally.counts(),
                 changes.changes(),
                 changes.next(),
@@ -134,7 +134,7 @@ public final class Merger {
     public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {
         byte[] digest =
                 IdempotencyRecord.digestOf(
-                        "merge",
+                        request.source().verb(),
                         request.from(),
                         request.into(),
                         request.resolutions(),
@@ -159,8 +159,8 @@ public final class Merger {
                         request,
                         MergePreview.Page.FIRST,
                         Target.present(tx, graphContext, request));
-        MergeCommit.checkHeads(attempt.ours, attempt.theirs, request);
-        if (attempt.plan().isEmpty() && !attempt.schema.isNewTo(attempt.into)) {
+        MergeCommit.checkHeads(attempt.ours, attempt.source.theirs(), request);
+        if (!attempt.source.needsCommit(attempt.plan().size()) && attempt.isEmpty()) {
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), attempt.into, tx);
             throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
@@ -207,14 +207,11 @@ public final class Merger {
     /** One run of the transaction's function. */
     private final class Attempt {
         private final Transaction tx;
-        private final MergeRequest request;
-        private final BranchRecord from;
+
         private final BranchRecord into;
         private final BranchOverlay ours;
         private final CommitTimestamp oursAt;
-        private final BranchOverlay theirs;
-        private final MergeBase base;
-        private final SchemaMerge.Result schema;
+        private final MergeSource source;
         private final RowMapper rowMapper;
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
@@ -224,34 +221,35 @@ public final class Merger {
 
         Attempt(Transaction tx, MergeRequest request, MergePreview.Page listing, Target target) {
             this.tx = tx;
-            this.request = request;
-            from = BranchRecord.read(tx, graphContext.id(), request.from());
             into = target.branch();
-            BranchMergeInputs.check(from, into);
-            schema = SchemaMerge.of(tx, graphContext, from, into);
             ours = target.rows();
             oursAt = target.at();
-            theirs = BranchOverlay.snapshot(graphContext.id(), from, tx);
-            base = MergeBase.find(tx.snapshot(), tx::asOf, graphContext.id(), ours, theirs);
-            rowMapper = schema.rows();
+            source =
+                    MergeSource.of(
+                            graphContext,
+                            request,
+                            new MergeSource.Target(into, ours, tx, tx.asOf(tx.stamp()), tx::asOf));
+            rowMapper = source.schema().rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
             threeWayMerge =
-                    new ThreeWayMerge(rowMapper, schema.before(), request, violations, listing);
+                    new ThreeWayMerge(
+                            rowMapper, source.schema().before(), request, violations, listing);
             keptEdges =
                     new KeptEdges(
-                            new MergeSides(base.state(), ours, theirs, rowMapper), threeWayMerge);
+                            new MergeSides(source.base(), ours, source.theirs(), rowMapper),
+                            threeWayMerge);
         }
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
         Set<Ref> plan() {
-            Set<Ref> changed = History.first(KEYS_MAX + 1, base::eachChanged);
+            Set<Ref> changed = History.first(KEYS_MAX + 1, source::eachChanged);
             if (changed.size() > KEYS_MAX) {
                 throw new TooLarge();
             }
             long bytesMax = graphContext.loads().transactionBytes();
             new MergePlan(
-                            new MergeSides(base.state(), ours, theirs, rowMapper),
+                            new MergeSides(source.base(), ours, source.theirs(), rowMapper),
                             changeSet,
                             reader,
                             threeWayMerge,
@@ -262,13 +260,15 @@ public final class Merger {
 
         /** The listed conflicts. */
         List<MergeConflict> conflicts() {
-            var sources =
-                    new ConflictSources(
-                            graphContext,
-                            base.states(),
-                            new ValueOrigins.State(into, oursAt),
-                            new ValueOrigins.State(from, tx.stamp()));
-            return sources.of(keptEdges.explained(threeWayMerge.conflicts()));
+            return source.conflictSources(new ValueOrigins.State(into, oursAt))
+                    .of(keptEdges.explained(threeWayMerge.conflicts()));
+        }
+
+        /** Whether no row changes, and nothing prevents the merge. */
+        boolean isEmpty() {
+            return threeWayMerge.total() == 0
+                    && violations.isEmpty()
+                    && changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged);
         }
 
         private ChangeSetCommit commit() {
@@ -280,9 +280,7 @@ public final class Merger {
         }
 
         Counts write() {
-            base.recordMerge(tx, ours.space());
-            schema.write(tx, graphContext, into);
-            return commit().write(MergeCommit.head(request, base, theirs.head(), schema), true);
+            return commit().write(source.record(tx, into), true);
         }
     }
 }

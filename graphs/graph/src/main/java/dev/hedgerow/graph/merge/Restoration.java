@@ -114,6 +114,7 @@ public final class Restoration {
 
     private static MergeRequest merge(RestoreRequest request) {
         return new MergeRequest(
+                MergeRequest.Source.BRANCH,
                 request.at().toString(),
                 request.branch(),
                 Map.of(),

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
@@ -122,16 +123,48 @@ public record BranchRecord(
                 new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)));
     }
 
-    /** Reads the branch, or fails with BRANCH_NOT_FOUND. */
+    /** Reads the branch, or fails with BRANCH_NOT_FOUND; with WRONG_STATE for a tag. */
     public static BranchRecord read(Reader reader, GraphId graph, String name) {
         return find(reader, graph, name)
                 .orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.BRANCH_NOT_FOUND,
-                                name.startsWith("co_")
-                                        ? "'%s' is not the id of a commit, and the graph has no such branch"
-                                                .formatted(name)
-                                        : "The graph has no branch '%s'".formatted(name)));
+                        reader.get(GraphKeys.tag(graph, name)).isEmpty()
+                                ? missing(name)
+                                : HedgerowException.of(
+                                        Failure.WRONG_STATE,
+                                        "'%s' is a tag, which never changes: create a branch from it"
+                                                .formatted(name)));
+    }
+
+    /** Reads a branch or a tag, which is stored as a fork that never gets a commit. */
+    public static BranchRecord readable(Reader reader, GraphId graph, String name) {
+        return find(reader, graph, name)
+                .or(() -> reader.get(GraphKeys.tag(graph, name)).map(BranchRecord::ofTag))
+                .orElseThrow(() -> missing(name));
+    }
+
+    /** The branches that have a name, and the tags. */
+    public static List<BranchRecord> named(Reader reader, GraphId graph) {
+        var named = new ArrayList<BranchRecord>();
+        for (KeyRange range : List.of(GraphKeys.branches(graph), GraphKeys.tags(graph))) {
+            reader.stream(range)
+                    .forEach(entry ->
+                            named.add(decode(entry.key().tuple().string(2), entry.tuple())));
+        }
+        return named;
+    }
+
+    /** The fork in the row of a tag. */
+    public static BranchRecord ofTag(Reader.Entry tag) {
+        return decode(tag.key().tuple().string(2), tag.tuple());
+    }
+
+    private static HedgerowException missing(String name) {
+        return HedgerowException.of(
+                Failure.BRANCH_NOT_FOUND,
+                name.startsWith("co_")
+                        ? "'%s' is not the id of a commit, and the graph has no such branch"
+                                .formatted(name)
+                        : "The graph has no branch '%s'".formatted(name));
     }
 
     public static Optional<BranchRecord> find(Reader reader, GraphId graph, String name) {

@@ -59,6 +59,28 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of(graph.value(), "b"));
     }
 
+    public static Tuple tagTuple(GraphId graph, String name) {
+        return Tuple.of(graph.value(), "g", name);
+    }
+
+    public static Key tag(GraphId graph, String name) {
+        return Key.of(GRAPH, tagTuple(graph, name));
+    }
+
+    public static KeyRange tags(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "g"));
+    }
+
+    /** The number of the graph's tags. */
+    public static Key tagCount(GraphId graph) {
+        return GRAPH.key(graph.value(), "gc");
+    }
+
+    /** The number of the graph's tags that an actor has created. */
+    public static Key tagCount(GraphId graph, String actor) {
+        return GRAPH.key(graph.value(), "gc", actor);
+    }
+
     /** The number of branches that the graph has ever had, which is the number of the next one. */
     public static Key branchCount(GraphId graph) {
         return GRAPH.key(graph.value(), "bc");

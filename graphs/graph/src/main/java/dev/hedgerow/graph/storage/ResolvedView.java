@@ -64,18 +64,18 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
     private static ResolvedView exact(Reader now, GraphId graph, ViewAddress address, Clock clock) {
         return switch (address) {
             case ViewAddress.Head head ->
-                    new ResolvedView(BranchRecord.read(now, graph, head.branch()), now.stamp());
+                    new ResolvedView(BranchRecord.readable(now, graph, head.branch()), now.stamp());
             case ViewAddress.AtCommit atCommit ->
                     new ResolvedView(branchOf(now, graph, atCommit.commit()), atCommit.commit());
             case ViewAddress.AtTime at -> {
-                BranchRecord branch = BranchRecord.read(now, graph, at.branch());
+                BranchRecord branch = BranchRecord.readable(now, graph, at.branch());
                 CommitTimestamp stamp = stamp(now, at.time(), clock);
                 checkExists(now, graph, stamp);
                 yield new ResolvedView(branch, stamp);
             }
             case ViewAddress.AtTimestamp at ->
                     new ResolvedView(
-                            BranchRecord.read(now, graph, at.branch()),
+                            BranchRecord.readable(now, graph, at.branch()),
                             BranchRecord.min(at.timestamp(), now.stamp()));
         };
     }
@@ -105,7 +105,10 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
         }
     }
 
-    /** The branch a commit was made on. */
+    /**
+     * The branch a commit was made on. A deleted one counts while a tag or branch inherits the
+     * commit.
+     */
     public static BranchRecord branchOf(Reader now, GraphId graph, CommitTimestamp commit) {
         if (!commit.isAfter(now.stamp())) {
             var main = BranchRecord.read(now, graph, Branch.MAIN);
@@ -119,10 +122,23 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
                     return branch;
                 }
             }
+            for (Entry entry : now.stream(GraphKeys.detachedBranches(graph))) {
+                var branch = BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
+                if (has(now, graph, branch, commit) && isInherited(now, graph, branch, commit)) {
+                    return branch;
+                }
+            }
         }
         throw HedgerowException.of(
                 Failure.COMMIT_NOT_FOUND,
                 "The graph has no commit %s, or its branch was deleted".formatted(commit));
+    }
+
+    private static boolean isInherited(
+            Reader now, GraphId graph, BranchRecord branch, CommitTimestamp commit) {
+        return BranchRecord.named(now, graph).stream()
+                .flatMap(each -> each.ancestors().stream())
+                .anyMatch(each -> each.branch() == branch.number() && !commit.isAfter(each.upTo()));
     }
 
     private static boolean has(

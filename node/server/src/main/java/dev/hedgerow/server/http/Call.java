@@ -118,6 +118,14 @@ public final class Call {
                 .isPresent();
     }
 
+    /**
+     * Scheme, host and port as the client has named this node; empty for a call from the node
+     * itself.
+     */
+    public String origin() {
+        return head.origin();
+    }
+
     public boolean hasBody() {
         return content.present();
     }
@@ -178,7 +186,7 @@ public final class Call {
     }
 
     /** Method, path and headers. Header names are in lower case. */
-    record Head(String method, String path, Map<String, String> headers) {}
+    record Head(String method, String path, Map<String, String> headers, String origin) {}
 
     /** Reads the body. */
     interface Content {

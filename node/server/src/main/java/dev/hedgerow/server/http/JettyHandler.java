@@ -203,7 +203,16 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             headers.putIfAbsent(field.getName().toLowerCase(Locale.ROOT), field.getValue());
         }
         String query = request.getHttpURI().getQuery();
-        var head = new Call.Head(request.getMethod(), request.getHttpURI().getPath(), headers);
+        String origin =
+                "%s://%s"
+                        .formatted(
+                                request.isSecure()
+                                                || "https".equals(headers.get("x-forwarded-proto"))
+                                        ? "https"
+                                        : "http",
+                                request.getHttpURI().getAuthority());
+        var head =
+                new Call.Head(request.getMethod(), request.getHttpURI().getPath(), headers, origin);
         return new Call(
                 head,
                 found.parameters(),

@@ -50,7 +50,7 @@ public final class LocalRequests {
             throw new IllegalArgumentException(
                     "There is no route %s %s".formatted(request.method(), path));
         }
-        var head = new Call.Head(request.method(), path, request.headers());
+        var head = new Call.Head(request.method(), path, request.headers(), "");
         byte[] body = request.body().map(json::bytes).orElseGet(() -> new byte[0]);
         var call =
                 new Call(

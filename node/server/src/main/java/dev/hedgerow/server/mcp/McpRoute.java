@@ -80,7 +80,7 @@ public final class McpRoute {
     private Reply answer(Call call) {
         authentication.accept(call);
         String text = new String(call.bytes(), StandardCharsets.UTF_8);
-        var caller = new ToolSet.Caller(call.token().orElseThrow(), call.key());
+        var caller = new ToolSet.Caller(call.token().orElseThrow(), call.key(), call.origin());
         var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller));
         JsonRpc.JSONRPCMessage message;
         try {

@@ -1,11 +1,16 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that read graphs and their history. */
@@ -51,6 +56,16 @@ final class ReadTools {
         Map<String, Object> schema =
                 call.get(call.ofGraph("/schema"), Map.of("at", call.optional("at")));
         List<?> wanted = call.list("types");
+        if (call.flag("as_text")) {
+            if (!wanted.isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "Give either 'as_text' or 'types': the text is the whole schema");
+            }
+            var whole = fields(schema, "graph", "commit", "text");
+            whole.put("types", List.of());
+            return new Content(whole);
+        }
         var types = new ArrayList<Object>();
         types.addAll(list(schema, "nodes"));
         types.addAll(list(schema, "edges"));
@@ -147,9 +162,11 @@ final class ReadTools {
     }
 
     /** Adds the changes that fit. */
-    private static Map<String, Object> changes(
-            Map<String, Object> response, Map<String, Object> content) {
-        List<?> changes = list(response, "changes");
+    static Map<String, Object> changes(Map<String, Object> response, Map<String, Object> content) {
+        List<?> changes =
+                list(response, "changes").stream()
+                        .map(each -> differing((Map<?, ?>) each))
+                        .toList();
         List<Object> shown = AnswerSize.fitting(changes);
         boolean truncated =
                 Boolean.TRUE.equals(response.get("truncated")) || shown.size() < changes.size();
@@ -161,6 +178,25 @@ final class ReadTools {
                     "`counts` has all changes, and the list only some. Compare both views with query for the rest.");
         }
         return content;
+    }
+
+    /** An update without the properties that stay. */
+    private static Map<?, ?> differing(Map<?, ?> change) {
+        if (!(change.get("before") instanceof Map<?, ?> before
+                && change.get("data") instanceof Map<?, ?> after)) {
+            return change;
+        }
+        var from = new LinkedHashMap<Object, @Nullable Object>();
+        var to = new LinkedHashMap<Object, @Nullable Object>();
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .forEach(name -> {
+                    from.put(name, before.get(name));
+                    to.put(name, after.get(name));
+                });
+        var shown = new LinkedHashMap<Object, Object>(change);
+        shown.putAll(Map.of("before", from, "data", to));
+        return shown;
     }
 
     private static ToolAnswer reviews(ToolCall call) {
@@ -192,11 +228,15 @@ final class ReadTools {
     }
 
     private static ToolAnswer history(ToolCall call) {
+        String key =
+                call.list("key").isEmpty()
+                        ? call.text("key")
+                        : call.list("key").stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(","));
         String path =
                 "/nodes/%s/%s/history"
-                        .formatted(
-                                ToolCall.encoded(call.text("type")),
-                                ToolCall.encoded(call.text("key")));
+                        .formatted(ToolCall.encoded(call.text("type")), ToolCall.encoded(key));
         int limit = call.number("limit", COMMITS);
         Map<String, Object> history =
                 call.get(

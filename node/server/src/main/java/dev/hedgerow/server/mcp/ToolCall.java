@@ -30,6 +30,10 @@ record ToolCall(
         return Optional.ofNullable(arguments.get(name)).map(String::valueOf);
     }
 
+    boolean flag(String name) {
+        return Boolean.TRUE.equals(arguments.get(name));
+    }
+
     int number(String name, int otherwise) {
         return arguments.get(name) instanceof Number number ? number.intValue() : otherwise;
     }

@@ -24,8 +24,9 @@ final class ToolSet {
      *
      * @param token the bearer token
      * @param key the idempotency key of the request, for a call without one
+     * @param origin scheme, host and port with which the caller reaches this node, for links
      */
-    record Caller(String token, Optional<String> key) {}
+    record Caller(String token, Optional<String> key, String origin) {}
 
     static Caller caller(McpTransportContext context) {
         return (Caller) context.get(CALLER);

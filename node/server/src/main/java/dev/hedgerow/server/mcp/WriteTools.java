@@ -18,9 +18,67 @@ final class WriteTools {
 
     static Map<String, ToolFunction> functions() {
         return Map.of(
-                "start_branch", WriteTools::startBranch,
-                "write", WriteTools::write,
-                "merge", WriteTools::merge);
+                "create_graph",
+                WriteTools::createGraph,
+                "change_schema",
+                WriteTools::changeSchema,
+                "revert",
+                WriteTools::revert,
+                "start_branch",
+                WriteTools::startBranch,
+                "write",
+                WriteTools::write,
+                "merge",
+                WriteTools::merge);
+    }
+
+    private static ToolAnswer createGraph(ToolCall call) {
+        Map<String, Object> graph =
+                call.post(
+                        "/v1/graphs",
+                        Map.of("name", call.optional("name"), "schema", call.optional("schema")));
+        return new Content(ReadTools.fields(graph, "name", "commit"));
+    }
+
+    private static ToolAnswer changeSchema(ToolCall call) {
+        Map<String, Object> plan =
+                call.post(
+                        call.ofGraph(call.flag("plan_only") ? "/schema/plan" : "/schema/apply"),
+                        Map.of("schema", call.optional("schema"), "on", call.optional("branch")));
+        var content = ReadTools.fields(plan, "graph", "branch");
+        content.put("steps", AnswerSize.fitting(ReadTools.list(plan, "steps")));
+        content.put("refusals", AnswerSize.fitting(ReadTools.list(plan, "refusals")));
+        if (plan.get("operation") instanceof Map<?, ?> operation) {
+            content.put("operation", String.valueOf(operation.get("id")));
+            content.put(
+                    "next_step",
+                    "Call operation with `action: wait`. The branch has the schema when it has succeeded.");
+        }
+        return new Content(content);
+    }
+
+    private static ToolAnswer revert(ToolCall call) {
+        var body =
+                new LinkedHashMap<String, Optional<?>>(
+                        Map.of("commit", call.optional("commit"), "on", call.optional("branch")));
+        if (!call.flag("preview")) {
+            body.putAll(
+                    Map.of("policy", call.optional("take"), "message", call.optional("message")));
+            return new Content(
+                    ReadTools.fields(
+                            call.post(call.ofGraph("/revert"), body), "graph", "commit", "counts"));
+        }
+        if (call.optional("take").or(() -> call.optional("message")).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "A preview shows the conflicts unresolved: leave out 'take' and 'message'");
+        }
+        Map<String, Object> preview = call.post(call.ofGraph("/revert/preview"), body);
+        var content =
+                ReadTools.changes(
+                        preview, ReadTools.fields(preview, "graph", "counts", "violations"));
+        content.put(CONFLICTS, AnswerSize.fitting(ReadTools.list(preview, CONFLICTS)));
+        return new Content(content);
     }
 
     private static ToolAnswer startBranch(ToolCall call) {
@@ -166,8 +224,15 @@ final class WriteTools {
         content.put("merged", false);
         content.put("review", String.valueOf(review.get("id")));
         content.put(
+                "link",
+                "%s/g/%s/reviews/%s"
+                        .formatted(
+                                call.caller().origin(),
+                                ToolCall.encoded(String.valueOf(review.get("graph"))),
+                                review.get("id")));
+        content.put(
                 "next_step",
-                "Your token may not write to this branch. Tell the user that the request waits: hedgerow review show %s %s"
+                "Your token may not write to this branch. Tell the user that the request waits at `link`, or with: hedgerow review show %s %s"
                         .formatted(review.get("graph"), review.get("id")));
         return new Content(content);
     }

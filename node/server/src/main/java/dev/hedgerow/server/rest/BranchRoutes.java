@@ -20,9 +20,7 @@ import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * REST routes for branches and commits, {@code /v1/graphs/{graph}/branches} and {@code /commits}.
- */
+/** REST routes {@code /v1/graphs/{graph}/branches}, {@code /tags} and {@code /commits}. */
 final class BranchRoutes {
     private final RestContext restContext;
 
@@ -36,6 +34,9 @@ final class BranchRoutes {
                 Route.post("/v1/graphs/{graph}/branches", this::create),
                 Route.put("/v1/graphs/{graph}/branches/{branch}", this::change),
                 Route.delete("/v1/graphs/{graph}/branches/{branch}", this::delete),
+                Route.get("/v1/graphs/{graph}/tags", this::tags),
+                Route.post("/v1/graphs/{graph}/tags", this::createTag),
+                Route.delete("/v1/graphs/{graph}/tags/{tag}", this::deleteTag),
                 Route.get("/v1/graphs/{graph}/commits", this::commits),
                 Route.post("/v1/graphs/{graph}/restore", this::restore));
     }
@@ -121,6 +122,64 @@ final class BranchRoutes {
                         0,
                         Optional.empty(),
                         List.of()));
+    }
+
+    private Reply tags(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
+        int limit = RestContext.limit(call);
+        String graph = name(principal, call);
+        List<History.Tag> tags =
+                branches().tags(principal, graph, call.query("after"), limit).stream()
+                        .map(tag -> tag(graph, tag))
+                        .toList();
+        return Reply.ok(
+                new History.Tags(
+                        graph,
+                        tags,
+                        tags.size() == limit
+                                ? Optional.of(tags.getLast().name())
+                                : Optional.empty()));
+    }
+
+    private Reply createTag(Call call) {
+        Principal principal =
+                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "create a tag");
+        History.CreateTag body = call.body(History.CreateTag.class);
+        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
+        String graph = name(principal, call);
+        return Reply.json(
+                201,
+                tag(
+                        graph,
+                        branches()
+                                .createTag(
+                                        principal,
+                                        graph,
+                                        body.name(),
+                                        at,
+                                        body.message().orElse(""),
+                                        call.key())));
+    }
+
+    private Reply deleteTag(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        String graph = name(principal, call);
+        String name = call.parameter("tag");
+        return Reply.ok(
+                new History.DeletedTag(
+                        graph,
+                        name,
+                        branches().deleteTag(principal, graph, name, call.key()).toString()));
+    }
+
+    private static History.Tag tag(String graph, Branch.Tag tag) {
+        return new History.Tag(
+                graph,
+                tag.name(),
+                tag.commit().toString(),
+                tag.created().instant(),
+                tag.actor(),
+                tag.message());
     }
 
     private Reply commits(Call call) {

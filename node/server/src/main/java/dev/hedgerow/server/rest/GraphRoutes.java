@@ -3,18 +3,23 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Graph.CreateGraph;
 import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.api.History;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.GraphUseCases.Order;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** REST routes for graphs, {@code /v1/graphs}. */
 final class GraphRoutes {
@@ -30,7 +35,10 @@ final class GraphRoutes {
                 Route.post("/v1/graphs", this::create),
                 Route.get("/v1/graphs/{graph}", this::show),
                 Route.delete("/v1/graphs/{graph}", this::delete),
-                Route.post("/v1/graphs/{graph}/rename", this::rename));
+                Route.post("/v1/graphs/{graph}/rename", this::rename),
+                Route.post("/v1/graphs/{graph}/fork", this::fork),
+                Route.get("/v1/graphs/{graph}/dump", this::dump),
+                Route.put("/v1/graphs/{graph}/dump", this::loadDump));
     }
 
     private Reply list(Call call) {
@@ -131,6 +139,48 @@ final class GraphRoutes {
                                         principal,
                                         RestContext.graph(call),
                                         body.name(),
+                                        call.key())));
+    }
+
+    private Reply fork(Call call) {
+        Principal principal =
+                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "fork a graph");
+        History.Fork body = call.body(History.Fork.class);
+        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
+        var fork = new GraphUseCases.Fork(RestContext.graph(call), at, body.name(), call.key());
+        return MergeRoutes.written(
+                call,
+                progress ->
+                        RowViews.written(
+                                restContext.useCases().graphs().fork(principal, fork, progress)));
+    }
+
+    private Reply dump(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        Consumer<Consumer<byte[]>> dump =
+                restContext.useCases().graphs().dump(principal, RestContext.graph(call));
+        return Reply.lines(lines ->
+                dump.accept(line -> {
+                    // a dump ends when its token becomes invalid
+                    var _ = restContext.authenticated(call);
+                    lines.raw(line);
+                }));
+    }
+
+    private Reply loadDump(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "load a dump");
+        return Reply.json(
+                201,
+                GraphViews.graph(
+                        restContext
+                                .useCases()
+                                .graphs()
+                                .loadDump(
+                                        principal,
+                                        RestContext.graph(call),
+                                        call.stream(),
                                         call.key())));
     }
 }

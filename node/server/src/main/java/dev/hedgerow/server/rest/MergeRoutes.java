@@ -10,6 +10,7 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -33,7 +34,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** REST routes that preview and execute merges, {@code /v1/graphs/{graph}/merge}. */
+/**
+ * REST routes that preview and execute three-way merges: {@code /v1/graphs/{graph}/merge}, {@code
+ * /revert} and {@code /cherry-pick}.
+ */
 final class MergeRoutes {
     private final RestContext restContext;
 
@@ -44,12 +48,40 @@ final class MergeRoutes {
     List<Route> routes() {
         return List.of(
                 Route.post("/v1/graphs/{graph}/merge", this::merge),
-                Route.post("/v1/graphs/{graph}/merge/preview", this::preview));
+                Route.post("/v1/graphs/{graph}/merge/preview", this::preview),
+                Route.post("/v1/graphs/{graph}/revert", call -> pick(call, Source.REVERT)),
+                Route.post(
+                        "/v1/graphs/{graph}/revert/preview",
+                        call -> previewPick(call, Source.REVERT)),
+                Route.post(
+                        "/v1/graphs/{graph}/cherry-pick", call -> pick(call, Source.CHERRY_PICK)),
+                Route.post(
+                        "/v1/graphs/{graph}/cherry-pick/preview",
+                        call -> previewPick(call, Source.CHERRY_PICK)));
     }
 
     private Reply preview(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        PreviewMerge body = call.body(PreviewMerge.class);
+        return preview(call, principal, Source.BRANCH, call.body(PreviewMerge.class));
+    }
+
+    private Reply previewPick(Call call, Source source) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        History.PreviewPick body = call.body(History.PreviewPick.class);
+        return preview(
+                call,
+                principal,
+                source,
+                new PreviewMerge(
+                        body.commit(),
+                        body.on(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        body.limit(),
+                        body.after()));
+    }
+
+    private Reply preview(Call call, Principal principal, Source source, PreviewMerge body) {
         String into = RestContext.branch(body.into());
         int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
         if (limit < 0 || limit > MergeConflict.LISTED_MAX) {
@@ -58,7 +90,7 @@ final class MergeRoutes {
         var listing = new MergePreview.Page(MergePreview.Page.FIRST.changes(), limit, body.after());
         var requested =
                 new MergeUseCases.Preview(
-                        body.from(), into, heads(body.ifFrom(), body.ifHead()), listing);
+                        source, body.from(), into, heads(body.ifFrom(), body.ifHead()), listing);
         var namedPreview =
                 restContext
                         .useCases()
@@ -93,14 +125,36 @@ final class MergeRoutes {
     private Reply merge(Call call) {
         Principal principal =
                 restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "merge");
-        Merge body = call.body(Merge.class);
+        return merge(call, principal, Source.BRANCH, call.body(Merge.class));
+    }
+
+    private Reply pick(Call call, Source source) {
+        Principal principal =
+                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, source.verb());
+        History.Pick body = call.body(History.Pick.class);
+        return merge(
+                call,
+                principal,
+                source,
+                new Merge(
+                        body.commit(),
+                        body.on(),
+                        body.resolutions(),
+                        body.policy(),
+                        Optional.empty(),
+                        body.ifHead(),
+                        body.message()));
+    }
+
+    private Reply merge(Call call, Principal principal, Source source, Merge body) {
         String into = RestContext.branch(body.into());
         String graph = RestContext.graph(call);
         var merge =
                 new MergeUseCases.Merge(
+                        source,
                         body.from(),
                         into,
-                        resolutions(principal, graph, body, into),
+                        resolutions(principal, graph, source, body, into),
                         body.policy().flatMap(MergeRoutes::policy),
                         heads(body.ifFrom(), body.ifHead()),
                         body.message().orElse(""),
@@ -194,7 +248,7 @@ final class MergeRoutes {
      * is.
      */
     private Map<String, MergeRequest.Resolution> resolutions(
-            Principal principal, String graph, Merge body, String into) {
+            Principal principal, String graph, Source source, Merge body, String into) {
         var resolutions = new LinkedHashMap<String, MergeRequest.Resolution>();
         List<History.Resolution> settled = body.resolutions().orElse(List.of());
         if (settled.isEmpty()) {
@@ -202,7 +256,7 @@ final class MergeRoutes {
         }
         var requested =
                 new MergeUseCases.Preview(
-                        body.from(), into, MergeRequest.Heads.ANY, MergePreview.Page.FIRST);
+                        source, body.from(), into, MergeRequest.Heads.ANY, MergePreview.Page.FIRST);
         MergePreview preview =
                 restContext.useCases().merges().preview(principal, graph, requested).preview();
         Set<String> listed =

@@ -11,7 +11,7 @@ instructions: |
 
 types:
   graph: {type: string, description: The name of the graph}
-  view: {type: string, description: "A branch, a commit (co_…) or a time, for example main or 2026-12-01"}
+  view: {type: string, description: "A branch, a tag, a commit (co_…) or a time, for example main or 2026-12-01"}
   branch: {type: string, description: "The name of a branch, for example agent/cleanup"}
   message: {type: string, maxLength: 2000, description: "What the change is, and why; people read it in the log"}
   key: {type: string, maxLength: 128, description: "A random text that makes a repeated call safe: the write happens once"}
@@ -21,8 +21,9 @@ types:
     additionalProperties: {type: object}
   changes:
     type: array
-    description: "The changed rows: op, the type and key (edges: from and to), before and data"
+    description: "The changed rows: op, the type and key (edges: from and to), before and data. An update has only the properties that differ."
     items: {type: object}
+  schema: {type: string, maxLength: 262144, description: "A whole schema in the schema language"}
   next_step: {type: string, description: What to do next or how to get the rest}
 
 tools:
@@ -48,10 +49,12 @@ tools:
       graph: {is: graph}
       at: {is: view, optional: true}
       types: {type: array, optional: true, items: {type: string}, maxItems: 50, description: Only these types}
+      as_text: {type: boolean, optional: true, description: "Return the whole schema as `text` instead, for change_schema"}
     output:
       graph: {type: string}
       commit: {type: string}
       types: {type: array, items: {type: object, required: [name], properties: {name: {type: string}, relationshipType: {type: string}, from: {type: string}, to: {type: string}}}}
+      text: {type: string, optional: true}
       omitted: {type: array, optional: true, items: {type: string}}
       next_step: {is: next_step, optional: true}
 
@@ -75,6 +78,20 @@ tools:
       rows: {type: array, items: {type: array}}
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
+
+  - name: create_graph
+    title: Create a graph
+    description: |
+      Creates a graph from a schema, for example `node Person { name: String @key  age: I32? }` and
+      `edge KNOWS: Person -> Person`, each on its own line. A token that is restricted to graphs or branches may not.
+    effect: write
+    input:
+      name: {type: string, description: The name of the new graph}
+      schema: {is: schema}
+      idempotency_key: {is: key, optional: true}
+    output:
+      name: {type: string}
+      commit: {type: string}
 
   - name: start_branch
     title: Start a branch
@@ -112,6 +129,52 @@ tools:
       branch: {type: string}
       commit: {type: string}
       counts: {is: counts}
+
+  - name: change_schema
+    title: Change the schema of a branch
+    description: |
+      Migrates a branch to a schema, as one commit. Get the present text with describe_schema and `as_text`, edit it, and
+      send all of it: what it lacks is dropped, although earlier commits keep the data. Call it with `plan_only` first.
+      `refusals` says why a change cannot be made. A merge takes the change to another branch.
+    effect: destroy
+    input:
+      graph: {is: graph}
+      branch: {is: branch}
+      schema: {is: schema}
+      plan_only: {type: boolean, optional: true, description: List the steps and change nothing}
+      idempotency_key: {is: key, optional: true}
+    output:
+      graph: {type: string}
+      branch: {type: string}
+      steps: {type: array}
+      refusals: {type: array, items: {type: object}}
+      operation: {type: string, optional: true}
+      next_step: {is: next_step, optional: true}
+
+  - name: revert
+    title: Revert a commit
+    description: |
+      Undoes the rows of one commit of a branch with a new commit. Later changes stay; where they changed the same values,
+      there are conflicts, which `take` decides. To propose it for a branch that you may not write, revert on a branch of
+      your own, and merge that.
+    effect: destroy
+    input:
+      graph: {is: graph}
+      branch: {is: branch}
+      commit: {type: string, description: "The commit to undo, co_…"}
+      preview: {type: boolean, optional: true, description: List changes and conflicts and write nothing}
+      take: {type: string, optional: true, enum: [ours, theirs], description: "ours keeps the later value, theirs takes the one before the commit"}
+      message: {is: message, optional: true}
+      idempotency_key: {is: key, optional: true}
+    output:
+      graph: {type: string}
+      commit: {type: string, optional: true}
+      counts: {is: counts}
+      changes: {is: changes, optional: true}
+      conflicts: {type: array, optional: true, items: {type: object}}
+      violations: {type: array, optional: true, items: {type: object}}
+      truncated: {type: boolean, optional: true}
+      next_step: {is: next_step, optional: true}
 
   - name: diff
     title: Compare two versions
@@ -178,6 +241,7 @@ tools:
       commit: {type: string, optional: true}
       counts: {is: counts, optional: true}
       review: {type: string, optional: true}
+      link: {type: string, optional: true, description: The review in the console}
       next_step: {is: next_step, optional: true}
 
   - name: reviews
@@ -202,7 +266,7 @@ tools:
     input:
       graph: {is: graph}
       type: {type: string, description: The node type}
-      key: {type: string, description: "The key; a composite key has commas between its values"}
+      key: {type: [string, number, boolean, array], description: "The key; a composite key is a list of its values"}
       branch: {is: branch, optional: true}
       limit: {type: integer, optional: true, minimum: 1, maximum: 100, default: 20}
     output:

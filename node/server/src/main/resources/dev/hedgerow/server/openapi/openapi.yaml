@@ -182,6 +182,34 @@ paths:
       responses:
         "200": {description: "The deleted branch and its last commit", content: {application/json: {schema: {$ref: "#/components/schemas/Branch"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/tags:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [graphs]
+      operationId: listTags
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: "The tags, ordered by name", content: {application/json: {schema: {$ref: "#/components/schemas/TagPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [graphs]
+      operationId: createTag
+      description: Names a commit. The tag keeps it readable, also beyond the retention and after its branch is deleted.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateTag"}}}}
+      responses:
+        "201": {description: The tag, content: {application/json: {schema: {$ref: "#/components/schemas/Tag"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/tags/{tag}:
+    parameters: [{$ref: "#/components/parameters/graph"}, {name: tag, in: path, required: true, schema: {type: string}}]
+    delete:
+      tags: [graphs]
+      operationId: deleteTag
+      description: Needs the right to administer.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The deleted tag, content: {application/json: {schema: {$ref: "#/components/schemas/DeletedTag"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/commits:
     parameters: [{$ref: "#/components/parameters/graph"}]
     get:
@@ -463,6 +491,105 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewMerge"}}}}
       responses:
         "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/revert:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: revert
+      description: |
+        Undoes the rows of one commit of the branch, with a new commit. It is a three-way merge whose base is the commit, so
+        later changes stay. Conflicts fail with `merge_conflict`. A merge is undone against the commit before it on its branch.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Pick"}}}}
+      responses:
+        "200":
+          description: |
+            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
+            event `written` or `problem`.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
+            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/revert/preview:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: previewRevert
+      description: |
+        Shows what a revert would change, and its conflicts. Writes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      responses:
+        "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/cherry-pick:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: cherryPick
+      description: |
+        Repeats the rows of one commit of any branch, with a new commit. Conflicts fail with `merge_conflict`.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Pick"}}}}
+      responses:
+        "200":
+          description: |
+            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
+            event `written` or `problem`.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
+            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/cherry-pick/preview:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: previewCherryPick
+      description: |
+        Shows what a cherry-pick would change, and its conflicts. Writes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      responses:
+        "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/fork:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: forkGraph
+      description: |
+        Creates an independent graph with the schema and the rows of a view, as its first commit. It appears complete or not at all.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Fork"}}}}
+      responses:
+        "200":
+          description: |
+            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
+            event `written` or `problem`.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
+            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/dump:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [graphs]
+      operationId: dumpGraph
+      description: |
+        Writes the graph with its schemas, branches, tags, reviews, releases and all retained history, while writers continue.
+        This needs the right to administer. If the dump fails, the last line is `{"problem": {…}}`.
+      responses:
+        "200": {description: "A header, pages with checksums, and a trailer", content: {application/x-ndjson: {schema: {type: object}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [graphs]
+      operationId: loadDump
+      description: |
+        Creates a graph with this name from a dump, with a new id and the same commit ids. It appears complete or not at all.
+        A damaged or cut dump is refused with its position. This needs the right to administer all graphs.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, contentMediaType: application/octet-stream}}}}
+      responses:
+        "201": {description: The graph, content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/reviews:
     parameters: [{$ref: "#/components/parameters/graph"}]

@@ -191,6 +191,7 @@ final class WriterClient {
                                         : new MergeRequest.Resolution.Ours());
         var asked =
                 new MergeRequest(
+                        MergeRequest.Source.BRANCH,
                         merge.from(),
                         merge.into(),
                         Map.of(),

@@ -1,0 +1,115 @@
+"""Requests to merge a branch."""
+
+from __future__ import annotations
+
+from typing import Any, Literal
+
+from ._json import build
+from ._transport import Call, Transport, new_key, pages, path
+from .models import Commit, Conflict, Diff, Review
+from .operation import await_written
+
+
+class Reviews:
+    """The reviews of one graph: :attr:`Graph.reviews`. Methods take a review or its id."""
+
+    def __init__(self, transport: Transport, graph: str) -> None:
+        self._transport = transport
+        self._graph = graph
+
+    def open(
+        self,
+        branch: str,
+        into: str = "main",
+        *,
+        title: str | None = None,
+        message: str = "",
+        key: str | None = None,
+    ) -> Review:
+        """Asks for the merge of a branch, or updates the open review of these branches."""
+        body = {"from": branch, "into": into, "message": message}
+        return self._send("POST", self._path(), body | ({"title": title} if title else {}), key)
+
+    def get(self, review: Review | str) -> Review:
+        """A review, with what its merge would do now."""
+        return build(Review, self._transport.json(Call("GET", self._path(_id(review)))))
+
+    def changes(self, review: Review | str, *, limit: int = 100) -> Diff:
+        """The rows that the merge would change."""
+        call = Call("GET", self._path(_id(review), "changes"), {"limit": limit})
+        return build(Diff, self._transport.json(call))
+
+    def conflicts(self, review: Review | str) -> list[Conflict]:
+        """The conflicts that have no decision."""
+        found = pages(self._transport, self._path(_id(review), "conflicts"), "conflicts")
+        return [build(Conflict, each["conflict"]) for each in found if "decision" not in each]
+
+    def decide(
+        self,
+        review: Review | str,
+        conflict: Conflict,
+        take: Literal["ours", "theirs", "base"],
+        *,
+        key: str | None = None,
+    ) -> Review:
+        """Stores a decision. It applies while the three values of the conflict stay the same."""
+        body = {"resolutions": [{"conflict": conflict.id, "digest": conflict.digest, "take": take}]}
+        return self._send("PUT", self._path(_id(review), "resolutions"), body, key)
+
+    def merge(
+        self,
+        review: Review | str,
+        *,
+        message: str | None = None,
+        reason: str | None = None,
+        progress: bool | None = None,
+        key: str | None = None,
+    ) -> Commit:
+        """Merges the branch. Given a review, only with the commits and decisions that it shows.
+
+        If a check of the graph fails, this needs a ``reason``.
+        """
+        effect = review.effect if isinstance(review, Review) else None
+        given = {
+            "ifFrom": effect and effect.from_commit,
+            "ifDecisions": effect and effect.decisions,
+            "message": message,
+            "reason": reason,
+        }
+        body = {name: value for name, value in given.items() if value is not None}
+        call = Call("POST", self._path(_id(review), "merge"), body=body, key=key or new_key())
+        return build(Commit, await_written(call, self._transport, f"merge {_id(review)}", progress))
+
+    def give_back(self, review: Review | str, message: str, *, key: str | None = None) -> Review:
+        """Returns a review to its author, with a message that says what to change."""
+        return self._send("POST", self._path(_id(review), "return"), {"message": message}, key)
+
+    def close(self, review: Review | str, reason: str = "", *, key: str | None = None) -> Review:
+        """Ends a review without a merge."""
+        return self._send("POST", self._path(_id(review), "close"), {"reason": reason}, key)
+
+    def undo(self, review: Review | str, *, key: str | None = None) -> Review:
+        """Opens a review that undoes the merge of this one."""
+        return self._send("POST", self._path(_id(review), "undo"), {}, key)
+
+    # defined last, because its name hides the type in the annotations of later methods
+    def list(
+        self,
+        state: Literal["open", "returned", "merged", "closed"] | None = None,
+        *,
+        limit: int = 100,
+    ) -> list[Review]:
+        """The newest reviews, newest first."""
+        found = pages(self._transport, self._path(), "reviews", limit, state=state)
+        return [build(Review, each) for each in found]
+
+    def _path(self, *segments: str) -> str:
+        return path("graphs", self._graph, "reviews", *segments)
+
+    def _send(self, method: str, address: str, body: Any, key: str | None) -> Review:
+        call = Call(method, address, body=body, key=key or new_key())
+        return build(Review, self._transport.json(call))
+
+
+def _id(review: Review | str) -> str:
+    return review if isinstance(review, str) else review.id

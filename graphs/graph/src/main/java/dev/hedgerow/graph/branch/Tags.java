@@ -1,0 +1,105 @@
+package dev.hedgerow.graph.branch;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Branch.Tag;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.storage.BranchName;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.write.CommitRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Creates, lists and deletes tags. A tag is a fork that never gets a commit, so it is read, merged
+ * and retained like a branch. Its row has a key of its own, where no writer of a branch finds it.
+ */
+public final class Tags {
+    private final GraphContext context;
+
+    public Tags(GraphContext context) {
+        this.context = context;
+    }
+
+    /** See {@code Graph.createTag}. */
+    public void create(Transaction tx, CreateBranch request, String message, Branch.Quota quota) {
+        BranchName.checked("tag", request.name());
+        CommitRequest.limitMessage(message);
+        BranchRecord fork = new Branches(context).fork(tx, request);
+        if (count(tx, GraphKeys.tagCount(context.id()), 1) > quota.graph()
+                || count(tx, GraphKeys.tagCount(context.id(), request.actor()), 1)
+                        > quota.actor()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A graph has at most %,d tags, and %,d of one actor: delete some first"
+                            .formatted(quota.graph(), quota.actor()));
+        }
+        Tuple tagged = Tuple.of(BranchOverlay.snapshot(context.id(), fork, tx).head(), message);
+        tx.putVersionstamped(
+                GraphKeys.GRAPH,
+                GraphKeys.tagTuple(context.id(), request.name()),
+                fork.value(true).with(tagged));
+    }
+
+    private static long count(Transaction tx, Key counter, int delta) {
+        long count = tx.get(counter).map(entry -> entry.tuple().number(0)).orElse(0L) + delta;
+        tx.put(counter, Tuple.of(count));
+        return count;
+    }
+
+    /** See {@code Graph.tag}. */
+    public Tag find(String name) {
+        try (var now = context.store().snapshot()) {
+            return decode(read(now, name));
+        }
+    }
+
+    private Reader.Entry read(Reader reader, String name) {
+        return reader.get(GraphKeys.tag(context.id(), name))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.BRANCH_NOT_FOUND,
+                                "The graph has no tag '%s': see 'tag list'".formatted(name)));
+    }
+
+    public List<Tag> list(Optional<String> after, int limit) {
+        KeyRange all = GraphKeys.tags(context.id());
+        KeyRange rest = after.map(name -> all.after(GraphKeys.tag(context.id(), name))).orElse(all);
+        try (var now = context.store().snapshot()) {
+            return now.scan(rest, limit, Reader.Direction.ASCENDING).stream()
+                    .map(Tags::decode)
+                    .toList();
+        }
+    }
+
+    /** See {@code Graph.deleteTag}. */
+    public Tag delete(Transaction tx, String name) {
+        Reader.Entry row = read(tx, name);
+        Tag tag = decode(row);
+        tx.delete(row.key());
+        var _ = count(tx, GraphKeys.tagCount(context.id()), -1);
+        var _ = count(tx, GraphKeys.tagCount(context.id(), tag.actor()), -1);
+        BranchRetention.release(tx, context.id(), BranchRecord.ofTag(row));
+        return tag;
+    }
+
+    private static Tag decode(Reader.Entry row) {
+        BranchRecord fork = BranchRecord.ofTag(row);
+        Tuple value = row.tuple();
+        return new Tag(
+                fork.name(),
+                value.stamp(value.size() - 2),
+                fork.created(),
+                fork.actor(),
+                value.string(value.size() - 1));
+    }
+}

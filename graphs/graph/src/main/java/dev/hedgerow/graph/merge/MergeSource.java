@@ -1,0 +1,315 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Source;
+import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Layer;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.SchemaVersions;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Base and theirs of a three-way merge of any size: those of another branch, or the states around
+ * one commit.
+ */
+sealed interface MergeSource {
+    /**
+     * The branch that gets the merge, and where the other states are read.
+     *
+     * @param catalog reads branches and schemas; in a transaction with conflicts
+     * @param now the same state, without conflicts
+     * @param past opens earlier snapshots
+     */
+    record Target(
+            BranchRecord into,
+            BranchOverlay ours,
+            Reader catalog,
+            Reader now,
+            Function<CommitTimestamp, Reader> past) {}
+
+    static MergeSource of(GraphContext context, MergeRequest request, Target target) {
+        return request.source() == Source.BRANCH
+                ? new OfBranch(context, request, target)
+                : new OfCommit(context, request, target);
+    }
+
+    /** The newest commit of the merged branch, or the one commit. */
+    CommitTimestamp commit();
+
+    BranchOverlay theirs();
+
+    MergeBase.State base();
+
+    /**
+     * The rows that can differ between base and theirs. Rows can repeat.
+     *
+     * @param more receives a row, and returns whether to continue
+     * @return false if it stopped early
+     */
+    boolean eachChanged(Predicate<Ref> more);
+
+    /** The schema after the merge. */
+    SchemaMerge.Result schema();
+
+    /**
+     * Whether the merge needs a commit although no row of the branch changes.
+     *
+     * @param changed the number of rows that can differ
+     */
+    boolean needsCommit(long changed);
+
+    ConflictSources conflictSources(ValueOrigins.State ours);
+
+    /** Whether decisions that were made outside the transaction are still right. */
+    boolean isCurrent(Transaction tx, BranchRecord into);
+
+    /** Records in the commit's transaction what the branch contains now. Returns the log entry. */
+    CommitCodec.Head record(Transaction tx, BranchRecord into);
+
+    /** A branch or tag since the merge base. */
+    final class OfBranch implements MergeSource {
+        private final GraphContext context;
+        private final MergeRequest request;
+        private final Target target;
+        private final BranchRecord from;
+        private final BranchOverlay theirs;
+        private final MergeBase base;
+        private final SchemaMerge.Result schema;
+
+        OfBranch(GraphContext context, MergeRequest request, Target target) {
+            this.context = context;
+            this.request = request;
+            this.target = target;
+            from = BranchRecord.readable(target.catalog(), context.id(), request.from());
+            if (from.number() == target.into().number()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The branch '%s' cannot be merged into itself".formatted(from.name()));
+            }
+            schema = SchemaMerge.of(target.catalog(), context, from, target.into());
+            theirs = BranchOverlay.of(context.id(), from, target.now(), target.past());
+            base = MergeBase.find(target.now(), target.past(), context.id(), target.ours(), theirs);
+        }
+
+        @Override
+        public CommitTimestamp commit() {
+            return theirs.head();
+        }
+
+        @Override
+        public BranchOverlay theirs() {
+            return theirs;
+        }
+
+        @Override
+        public MergeBase.State base() {
+            return base.state();
+        }
+
+        @Override
+        public boolean eachChanged(Predicate<Ref> more) {
+            return base.eachChanged(more);
+        }
+
+        @Override
+        public SchemaMerge.Result schema() {
+            return schema;
+        }
+
+        /**
+         * The commit records that the branch contains the other branch's commits, and its schema.
+         */
+        @Override
+        public boolean needsCommit(long changed) {
+            return changed > 0 || schema.isNewTo(target.into());
+        }
+
+        @Override
+        public ConflictSources conflictSources(ValueOrigins.State ours) {
+            return new ConflictSources(
+                    context,
+                    base.states(),
+                    ours,
+                    new ValueOrigins.State(from, target.now().stamp()));
+        }
+
+        /** While no other merge into the branch was committed, the merge base stays the same. */
+        @Override
+        public boolean isCurrent(Transaction tx, BranchRecord into) {
+            var _ = MergeInputs.same(tx, context, from);
+            Map<Long, CommitTimestamp> merges =
+                    VersionVector.merged(target.now(), target.ours().space());
+            return SchemaMerge.of(tx, context, from, into).version() == schema.version()
+                    && VersionVector.merged(tx, target.ours().space()).equals(merges);
+        }
+
+        @Override
+        public CommitCodec.Head record(Transaction tx, BranchRecord into) {
+            base.recordMerge(tx, target.ours().space());
+            schema.write(tx, context, into);
+            return MergeCommit.head(request, base, theirs.head(), schema);
+        }
+    }
+
+    /**
+     * One commit, forwards or backwards, as in {@code git cherry-pick} and {@code git revert}. The
+     * state before a merge is that of its own branch, as with {@code -m 1}.
+     */
+    final class OfCommit implements MergeSource {
+        private final GraphContext context;
+        private final MergeRequest request;
+        private final Layer log;
+        private final Commit commit;
+        private final ValueOrigins.State baseState;
+        private final ValueOrigins.State theirState;
+        private final BranchOverlay base;
+        private final BranchOverlay theirs;
+        private final Target target;
+        private final SchemaMerge.Result schema;
+
+        OfCommit(GraphContext context, MergeRequest request, Target target) {
+            this.context = context;
+            this.request = request;
+            this.target = target;
+            CommitTimestamp id =
+                    CommitTimestamp.parse(request.from())
+                            .orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.INVALID_REQUEST,
+                                            "'%s' is not a commit id: see 'log'"
+                                                    .formatted(request.from())));
+            BranchRecord branch = ResolvedView.branchOf(target.now(), context.id(), id);
+            log = new Layer(new BranchKeys(context.id(), branch.number()), target.now());
+            commit =
+                    CommitCodec.decode(
+                            branch.name(), target.now().get(log.space().commit(id)).orElseThrow());
+            boolean reverts = request.source() == Source.REVERT;
+            if (branch.number() == BranchRecord.MAIN && id.equals(branch.created())) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "%s has created the graph, so there is no state before it: choose a later commit"
+                                .formatted(id));
+            }
+            if (reverts && id.isAfter(VersionVector.of(target.ours()).of(branch.number()))) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The branch '%s' does not contain %s of '%s', so there is nothing to revert"
+                                .formatted(request.into(), id, branch.name()));
+            }
+            var before = new ValueOrigins.State(branch, previous());
+            var after = new ValueOrigins.State(branch, id);
+            baseState = reverts ? after : before;
+            theirState = reverts ? before : after;
+            base = open(baseState);
+            theirs = open(theirState);
+            schema = schema(target.catalog(), target.into());
+        }
+
+        private CommitTimestamp previous() {
+            return new CommitTimestamp(commit.id().value() - 1);
+        }
+
+        private BranchOverlay open(ValueOrigins.State state) {
+            return BranchOverlay.of(
+                    context.id(), state.branch(), target.past().apply(state.at()), target.past());
+        }
+
+        private SchemaMerge.Result schema(Reader reader, BranchRecord into) {
+            int from = base.recordOf(context.id(), baseState.branch()).schemaVersion();
+            int to = theirs.recordOf(context.id(), theirState.branch()).schemaVersion();
+            if (from != to
+                    || !SchemaVersions.ancestors(reader, context.id(), into.schemaVersion())
+                            .contains(to)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "%s has another schema than '%s': merge its branch"
+                                .formatted(commit.id(), into.name()));
+            }
+            var rows = context.rows(into.schemaVersion());
+            return new SchemaMerge.Result(rows.schema(), rows, false, List.of());
+        }
+
+        @Override
+        public CommitTimestamp commit() {
+            return commit.id();
+        }
+
+        @Override
+        public BranchOverlay theirs() {
+            return theirs;
+        }
+
+        @Override
+        public MergeBase.State base() {
+            return MergeBase.State.of(base);
+        }
+
+        @Override
+        public boolean eachChanged(Predicate<Ref> more) {
+            return History.eachChangedBetween(log, previous(), commit.id(), more);
+        }
+
+        @Override
+        public SchemaMerge.Result schema() {
+            return schema;
+        }
+
+        @Override
+        public boolean needsCommit(long changed) {
+            return schema.isNewTo(target.into());
+        }
+
+        @Override
+        public ConflictSources conflictSources(ValueOrigins.State ours) {
+            return new ConflictSources(context, List.of(baseState), ours, theirState);
+        }
+
+        @Override
+        public boolean isCurrent(Transaction tx, BranchRecord into) {
+            return schema(tx, into).version() == schema.version();
+        }
+
+        @Override
+        public CommitCodec.Head record(Transaction tx, BranchRecord into) {
+            schema.write(tx, context, into);
+            String subject =
+                    commit.message()
+                            .lines()
+                            .findFirst()
+                            .map(line ->
+                                    ": "
+                                            + line.substring(
+                                                    0,
+                                                    line.offsetByCodePoints(
+                                                            0,
+                                                            Math.min(
+                                                                    200,
+                                                                    line.codePointCount(
+                                                                            0, line.length())))))
+                            .orElse("");
+            String message =
+                    request.message().isEmpty()
+                            ? "%s %s%s".formatted(request.source().verb(), commit.id(), subject)
+                            : request.message();
+            return new CommitCodec.Head(
+                    request.actor(), message, Optional.empty(), schema.version());
+        }
+    }
+}
