@@ -15,6 +15,10 @@ final class NumberParser {
     private static final int DIGITS_MAX = 1000;
 
     private static final int FRACTION_DIGITS_MAX = 100;
+
+    /** Every integer with this many digits fits into a long. */
+    private static final int LONG_DIGITS = 18;
+
     private static final Pattern NUMBER =
             Pattern.compile("-?[0-9]{1,1000}(\\.[0-9]{1,1000})?([eE][+-]?[0-9]{1,4})?");
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,1000}");
@@ -44,7 +48,8 @@ final class NumberParser {
     }
 
     static ParseResult whole(Object raw, BigInteger min, BigInteger max) {
-        if (raw instanceof Long n && min.bitLength() < Long.SIZE && max.bitLength() < Long.SIZE) {
+        Object value = raw instanceof String text && isShortInteger(text) ? Long.valueOf(text) : raw;
+        if (value instanceof Long n && min.bitLength() < Long.SIZE && max.bitLength() < Long.SIZE) {
             boolean inside = n >= min.longValue() && n <= max.longValue();
             return inside ? new ParseResult.Good(n) : outside(min, max);
         }
@@ -58,6 +63,20 @@ final class NumberParser {
         }
         return new ParseResult.Good(
                 whole.bitLength() < Long.SIZE ? (Object) whole.longValue() : whole);
+    }
+
+    /** Whether the text is an integer that fits into a long, so that no BigDecimal is needed. */
+    private static boolean isShortInteger(String text) {
+        int first = text.startsWith("-") ? 1 : 0;
+        if (text.length() == first || text.length() - first > LONG_DIGITS) {
+            return false;
+        }
+        for (int i = first; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static ParseResult outside(BigInteger min, BigInteger max) {
