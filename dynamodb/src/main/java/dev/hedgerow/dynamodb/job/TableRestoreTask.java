@@ -78,7 +78,7 @@ public final class TableRestoreTask implements TableLifecycleJob.Task {
     private void copy(BulkLoad load, TableSchema table, Restore restore, Steps steps) {
         KeyRange all = ItemKeys.whole(restore.source(), ItemKeys.TABLE_ITSELF);
         long done = 0;
-        try (Store.Snapshot then = store.snapshot(restore.at())) {
+        try (Store.Snapshot then = store.snapshot(all, restore.at())) {
             for (Entry item : then.stream(all)) {
                 if (done++ % ITEMS_AT_ONCE == 0) {
                     steps.progress().at(done - 1, "items");

@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb.operation;
 
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.dynamodb.access.ReadExecutor;
 import dev.hedgerow.dynamodb.access.RequestContext;
 import dev.hedgerow.dynamodb.access.TableResolver;
@@ -233,7 +234,7 @@ public final class RestoreOperations {
     /** The table at the requested time. */
     private TableSchema then(Transaction tx, TableSchema table, CommitTimestamp at) {
         try {
-            Reader past = tx.asOf(at);
+            Reader past = tx.asOf(KeyRange.all(TableCatalog.TABLES), at);
             return rows.find(past, table).orElseThrow(ErrorMessage.RESTORE_TIME_INVALID::refusal);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE) {

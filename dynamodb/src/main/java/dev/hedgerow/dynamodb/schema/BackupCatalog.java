@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb.schema;
 
+import dev.hedgerow.dynamodb.item.ItemKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -62,7 +63,7 @@ public final class BackupCatalog {
                         backup.createdMillis(),
                         backup.size().items(),
                         backup.size().bytes()));
-        tx.protect(key, backup.at());
+        tx.protect(key, ItemKeys.whole(backup.table().id(), ItemKeys.TABLE_ITSELF), backup.at());
     }
 
     public static void remove(Transaction tx, Backup backup) {

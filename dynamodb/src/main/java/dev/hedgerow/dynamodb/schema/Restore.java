@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb.schema;
 
+import dev.hedgerow.dynamodb.item.ItemKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
@@ -43,7 +44,7 @@ public record Restore(
         if (done) {
             tx.unprotect(key(newTable));
         } else {
-            tx.protect(key(newTable), at);
+            tx.protect(key(newTable), ItemKeys.whole(source, ItemKeys.TABLE_ITSELF), at);
         }
     }
 

@@ -242,15 +242,14 @@ public final class Releases {
         // a rollback swaps both
         Key moving = QueryKeys.kept(graph, name, "moving");
         CommitTimestamp released = release.version().view().timestamp();
-        tx.protect(moving, released);
+        tx.protect(moving, open.keys(), released);
         release.previous()
                 .ifPresentOrElse(
                         previous ->
                                 tx.protect(
-                                        QueryKeys.kept(graph, name, "previous"),
-                                        previous.view().timestamp()),
+                                        QueryKeys.kept(graph, name, "previous"), open.keys(), previous.view().timestamp()),
                         () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
-        tx.protect(QueryKeys.kept(graph, name, "release"), released);
+        tx.protect(QueryKeys.kept(graph, name, "release"), open.keys(), released);
         tx.unprotect(moving);
         return release;
     }

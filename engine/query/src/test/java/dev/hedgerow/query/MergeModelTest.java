@@ -167,7 +167,11 @@ class MergeModelTest {
             var environment = Environment.system();
             var graphs = new Graphs(store, environment, limits);
             graph = graphs.create(new CreateGraph("t", "g", schema(Set.of()), "g.pg", "ann"));
-            var operations = new Operations(store, environment);
+            store.transact(tx -> {
+            Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
+            return graph;
+        });
+var operations = new Operations(store, environment);
             queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
             commit("main", List.of(), Map.of(), Set.of());
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.store.Store;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,6 +79,7 @@ class ReleasesTest {
 
     @Test
     void P3_releaseSurvivesARestartAndTheRetention() {
+retainAWeek();
         CommitTimestamp first = fixture.mark(MAIN, 1);
         fixture.promote(MAIN, Optional.empty());
         fixture.mark(MAIN, 2);
@@ -93,6 +95,7 @@ class ReleasesTest {
 
     @Test
     void graphWithoutWritesForLongerThanTheRetentionCanBeReleasedAndReadByItsCommit() {
+retainAWeek();
         CommitTimestamp commit = fixture.mark(MAIN, 1);
         for (int day = 0; day < 20; day++) {
             fixture.clock.advance(Duration.ofDays(1));
@@ -160,4 +163,9 @@ class ReleasesTest {
         assertThat(fixture.ask(new ViewAddress.Head("dev")).rows()).hasSize(2);
         assertThat(fixture.queries.releases().find(fixture.graph, "dev")).isEmpty();
     }
+
+private void retainAWeek() { fixture.store.transact(tx -> {
+            Store.Scope.find(tx, fixture.graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ofDays(7)));
+            return true;
+        });}
 }

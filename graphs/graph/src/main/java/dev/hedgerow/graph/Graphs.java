@@ -87,6 +87,7 @@ public final class Graphs {
         }
         count(tx, request.tenant(), request.actor(), 1);
         GraphId id = ids.graph();
+Store.Scope.create(tx, GraphKeys.all(id));
         tx.put(nameKey, Tuple.of(id.value()));
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
@@ -286,6 +287,10 @@ public final class Graphs {
             }
         }
         RangeCleaner.all(store, GraphKeys.all(id));
+        store.transact(tx -> {
+            Store.Scope.find(tx, GraphKeys.all(id)).ifPresent(scope -> scope.remove(tx));
+            return id;
+        });
     }
 
     private static Key graphKey(GraphId id) {

@@ -86,8 +86,8 @@ public final class InterceptingStore extends ForwardingStore {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
-        return new Counted(super.snapshot(at));
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
+        return new Counted(super.snapshot(keys, at));
     }
 
     /** A snapshot whose reads are counted. */

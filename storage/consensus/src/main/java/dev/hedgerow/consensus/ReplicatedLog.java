@@ -1,5 +1,10 @@
 package dev.hedgerow.consensus;
 
+import java.util.function.BooleanSupplier;
+import java.util.Comparator;
+import dev.hedgerow.kernel.InstanceId;
+import java.util.Set;
+import java.util.TreeSet;
 /**
  * This node's member of a Raft group (Ongaro and Ousterhout, USENIX ATC 2014). An entry is
  * committed once a quorum has stored it durably, and every node applies the committed entries in
@@ -35,6 +40,23 @@ public interface ReplicatedLog extends AutoCloseable {
 
     /** What this node knows about the group now. */
     Membership membership();
+
+    /** All nodes that have a copy of the log, also those that do not vote. */
+    default Set<InstanceId> replicas() {
+        var all = new TreeSet<InstanceId>(Comparator.comparing(InstanceId::value));
+        membership().voters().forEach(all::addAll);
+        return all;
+    }
+
+    /**
+     * Closes the file with this node's newest entries, so that all of them can be deleted.
+     *
+     * @return deletes them, and says whether it could: they must be durable in the state machine.
+     *     The caller makes sure that no other node needs them. A log without files has nothing to do.
+     */
+    default BooleanSupplier roll() {
+        return () -> true;
+    }
 
     @Override
     void close();

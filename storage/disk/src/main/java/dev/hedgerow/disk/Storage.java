@@ -1,5 +1,6 @@
 package dev.hedgerow.disk;
 
+import java.util.function.BooleanSupplier;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -69,11 +70,30 @@ public interface Storage extends AutoCloseable {
     /** Rewrites the files without obsolete data. The readable content does not change. */
     void compact();
 
+    /** Makes all writes durable, also without a write-ahead log. */
+    void flush();
+
+    /**
+     * Rewrites the files that have keys of an interval, without obsolete data. Open cursors can keep the old files.
+*/
+    void compact(byte[] from, byte[] to);
+
+    /**
+     * Drops every other trace of what was obsolete before the last {@link #compact(byte[],
+     * byte[])}: in logs, metadata and files that cursors hold.
+     *
+     * @return says whether all of these files are gone
+     */
+    BooleanSupplier dropObsoleteFiles();
+
     /** Copies all files at one point in time into a new folder. */
     void checkpoint(Path folder);
 
     /** The approximate size on disk. */
     long bytes();
+
+    /** The approximate size of the entries from one key up to another one. */
+    long bytes(byte[] from, byte[] to);
 
     /** Waits for open cursors, then closes the files. */
     @Override

@@ -1,5 +1,8 @@
 package dev.hedgerow.raft;
 
+import java.util.function.BooleanSupplier;
+import java.util.Objects;
+import dev.hedgerow.raft.rpc.SegmentRoll;
 import dev.hedgerow.consensus.Membership;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
@@ -395,6 +398,20 @@ public final class RatisLog implements ReplicatedLog {
             voters.add(nodes(previous));
         }
         return new Membership(options.self(), term, leader, voters);
+    }
+
+    @Override
+    public Set<InstanceId> replicas() {
+        Set<InstanceId> all = ReplicatedLog.super.replicas();
+        all.addAll(nodes(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
+        return all;
+    }
+
+    @Override
+    public BooleanSupplier roll() {
+        RaftLog log = division().getRaftLog();
+        long last = SegmentRoll.roll(log);
+        return () -> Objects.requireNonNull(machine).dropUpTo(last, log);
     }
 
     private static InstanceId node(RaftPeerId peer) {

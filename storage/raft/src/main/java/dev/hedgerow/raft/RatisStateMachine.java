@@ -1,5 +1,6 @@
 package dev.hedgerow.raft;
 
+import java.util.concurrent.atomic.AtomicReference;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.Failure;
@@ -50,7 +51,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private @Nullable File current;
 
     /** The state of this node after a crash, which Ratis regards as a snapshot. */
-    private volatile @Nullable TermIndex durable;
+    private final AtomicReference<@Nullable TermIndex> durable = new AtomicReference<>();
 
     /** The server's view of the term, which is asked while it holds the lock of the log. */
     private volatile LongSupplier term = () -> -1;
@@ -72,10 +73,10 @@ final class RatisStateMachine extends BaseStateMachine {
         current = storage.getStorageDir().getCurrentDir();
         LogPosition applied = stateMachine.applied();
         if (applied.index() > 0) {
-            durable = TermIndex.valueOf(applied.term(), applied.index());
-            setLastAppliedTermIndex(durable);
-            LogSegments.discardUnlessContinues(storage, durable);
-            LogSegments.trim(storage, durable, logRetention.bytesMax());
+            var stored = TermIndex.valueOf(applied.term(), applied.index());
+durable.set(stored); setLastAppliedTermIndex(stored);
+            LogSegments.discardUnlessContinues(storage, stored);
+            LogSegments.trim(storage, stored, logRetention.bytesMax());
         }
     }
 
@@ -240,16 +241,33 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public long takeSnapshot() {
         LogPosition dropped = logRetention.drop(stateMachine::applied);
-        if (dropped.index() == 0) {
+        if (dropped.index() == 0 || !raiseDurable(dropped)) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        durable = TermIndex.valueOf(dropped.term(), dropped.index());
-        return dropped.index();
+        return dropped.index(); }
+
+    /** Returns false if a later entry counts as the snapshot already. */
+    private boolean raiseDurable(LogPosition to) {
+        var next = TermIndex.valueOf(to.term(), to.index());
+        return next.equals(durable.updateAndGet(now -> now == null || now.getIndex() < to.index() ? next : now));
+    }
+
+    /** Deletes the closed segments up to an entry; false if the store does not have it durably. */
+    boolean dropUpTo(long last, RaftLog log) {
+        TermIndex entry = last < 0 ? null : log.getTermIndex(last);
+        if (stateMachine.applied().index() < last) {
+            return false;
+        }
+        if (entry != null) {
+            var _ = raiseDurable(new LogPosition(entry.getTerm(), last));
+            var _ = log.purge(last).join();
+        }
+        return last < 0 || log.getStartIndex() > last;
     }
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-        TermIndex newest = durable;
+        TermIndex newest = durable.get();
         return newest == null ? null : new FileListSnapshotInfo(List.of(), newest);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store.Range;
@@ -47,8 +48,8 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
-        return store.snapshot(at);
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
+        return store.snapshot(keys, at);
     }
 
     @Override
@@ -93,10 +94,12 @@ public abstract class ForwardingStore implements Store {
 
     @Override
     public long bytes() {
-        return store.bytes();
-    }
+        return store.bytes(); }
 
     @Override
+    public Versions versions() { return store.versions(); }
+
+@Override
     public boolean hasRoom() {
         return store.hasRoom();
     }

@@ -11,6 +11,10 @@ import java.util.Optional;
  * @param to the first key after it
  */
 public record KeyRange(Key from, Key to) {
+    /** The keys of all subspaces. */
+    public static final KeyRange ALL =
+            new KeyRange(Key.wrap(new byte[4]), Key.wrap(new byte[] {-1, -1, -1, -1}));
+
     /** The key itself and all keys that extend its tuple. */
     public static KeyRange prefix(Subspace subspace, Tuple prefix) {
         Key from = Key.of(subspace, prefix);
@@ -65,6 +69,10 @@ public record KeyRange(Key from, Key to) {
 
     public boolean contains(Key key) {
         return from.compareTo(key) <= 0 && key.compareTo(to) < 0;
+    }
+
+    public boolean contains(KeyRange other) {
+        return from.compareTo(other.from) <= 0 && other.to.compareTo(to) <= 0;
     }
 
     /** Whether a key can be in both ranges. */

@@ -1,5 +1,9 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.store.version.RangeAt;
+import dev.hedgerow.store.purge.StoredVersions;
+import dev.hedgerow.cli.session.Versions;
+import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
@@ -62,7 +66,8 @@ final class ReplicaStore implements Store {
     private final TransactionRunner transactionRunner;
     private final BulkLoadCleaner bulkLoadCleaner;
     private final GarbageCollector garbageCollector;
-    private volatile boolean isClosed;
+    private final StoredVersions versions;
+private volatile boolean isClosed;
 
     private ReplicaStore(State state, TransactionCoordinator coordinator, PinnedTimestamps open) {
         options = state.options();
@@ -89,6 +94,8 @@ final class ReplicaStore implements Store {
                                         load -> !load.begun().isAfter(opened));
         var parts = new GarbageCollector.Parts(storage, replica, cleaner);
         garbageCollector = new GarbageCollector(parts, retention, environment, options);
+        Members members = coordinator instanceof ClusterCoordinator cluster ? cluster.members() : Members.alone();
+        versions = new StoredVersions(this, parts, garbageCollector, members, environment);
         garbageCollector.start();
     }
 
@@ -224,7 +231,7 @@ final class ReplicaStore implements Store {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(replica.state().group(RaftGroups.SYSTEM).closed())) {
             // another node may have committed it
             coordinator.read(environment.clock().deadline(READ_MAX)).close();
@@ -232,7 +239,7 @@ final class ReplicaStore implements Store {
         if (at.isAfter(lastCommitted())) {
             throw inFuture(at);
         }
-        return new OpenSnapshot(replica.readers().at(at));
+        return new OpenSnapshot(replica.readers().at(new RangeAt(keys, at)));
     }
 
     private HedgerowException inFuture(CommitTimestamp at) {
@@ -319,10 +326,12 @@ final class ReplicaStore implements Store {
 
     @Override
     public long bytes() {
-        return storage.bytes();
-    }
+        return storage.bytes(); }
 
     @Override
+    public Versions versions() { return versions; }
+
+@Override
     public boolean hasRoom() {
         return replica.hasRoom();
     }

@@ -1,5 +1,8 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.kernel.InstanceId;
+import java.util.function.Predicate;
+import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
@@ -69,12 +72,18 @@ public interface Store extends AutoCloseable {
     Snapshot snapshotNonBlocking();
 
     /**
-     * A snapshot at an earlier timestamp.
+     * A snapshot of a key range at an earlier timestamp. It rejects reads of other keys, whose
+     * versions can be gone.
      *
      * @throws HedgerowException INVALID_REQUEST if it is in the future, HISTORY_GONE if it is
-     *     before {@link #oldestReadable} and not protected
+     *     before the horizon of any of the keys, and no protection covers the range
      */
-    Snapshot snapshot(CommitTimestamp at);
+    Snapshot snapshot(KeyRange keys, CommitTimestamp at);
+
+    /** {@link #snapshot(KeyRange, CommitTimestamp)} of all keys. */
+    default Snapshot snapshot(CommitTimestamp at) {
+        return snapshot(KeyRange.ALL, at);
+    }
 
     /**
      * The time of the store, which never goes back. All stored times come from it: deadlines,
@@ -97,7 +106,7 @@ public interface Store extends AutoCloseable {
     CommitTimestamp lastCommitted();
 
     /**
-     * The horizon: this timestamp and all later ones are readable. An earlier one is readable while
+     * The horizon of the keys outside of every {@link Scope}: this timestamp and all later ones are readable. An earlier one is readable while
      * a snapshot of it is open, or a {@linkplain Transaction#protect protection} exists.
      */
     CommitTimestamp oldestReadable();
@@ -126,6 +135,9 @@ public interface Store extends AutoCloseable {
 
     /** The approximate size on disk. */
     long bytes();
+
+    /** The stored versions, below the level of snapshots. */
+    Versions versions();
 
     /** Whether the disk has room for writes. Otherwise they fail with DISK_FULL. */
     boolean hasRoom();
@@ -211,6 +223,113 @@ public interface Store extends AutoCloseable {
      * @param generation the commit that gave it to this group; zero if it has never moved
      */
     record Range(KeyRange keys, int group, CommitTimestamp generation) {}
+
+    /**
+     * A key range with its own retention and horizon, like a span configuration of CockroachDB.
+     * Scopes do not overlap. All other keys have the retention of the store.
+     *
+     * @param retention measured with {@link #expiryTime}; empty to keep all versions
+     * @param horizon this timestamp and all later ones are readable. It never goes back.
+     */
+    record Scope(KeyRange keys, Optional<Duration> retention, CommitTimestamp horizon) {
+        /** The scope that contains all of the keys. */
+        public static Optional<Scope> find(Reader reader, KeyRange keys) {
+            return Scopes.containing(reader, keys);
+        }
+
+        /**
+         * Creates a scope that keeps all versions, and is readable at every timestamp.
+         *
+         * @param keys must never have been written before this transaction
+         */
+        public static void create(Transaction tx, KeyRange keys) {
+            Scopes.create(tx, keys);
+        }
+
+        /** Changes the retention. The horizon follows when garbage collection next runs. */
+        public void retain(Transaction tx, Optional<Duration> next) {
+            Scopes.put(tx, new Scope(keys, next, horizon));
+        }
+
+        /** Moves the horizon to the snapshot of the transaction, whatever the retention is. */
+        public void dropHistory(Transaction tx) {
+            Scopes.put(tx, new Scope(keys, retention, tx.stamp()));
+        }
+
+        /** Ends the scope. Its keys must have no versions, or none that anything reads. */
+        public void remove(Transaction tx) {
+            Scopes.remove(tx, this);
+        }
+    }
+
+    /**
+     * The stored versions: their size, and their removal from the files of all nodes. To erase
+     * data, a layer calls {@link #settle}, finds its versions with {@link #scan}, changes them with
+     * {@link Transaction#erase} and {@link Transaction#rewrite}, and calls {@link #purge}.
+     *
+     * <p>A method that waits calls {@code waiting} about once a second, with the reason. An
+     * exception from it ends the method, which can be repeated.
+     */
+    interface Versions {
+        /** The approximate size of a range on this node's disk. Reads no rows. */
+        long bytes(KeyRange keys);
+
+        /** Measures a range by reading all of its versions on this node. */
+        Usage usage(KeyRange keys);
+
+        /**
+         * Returns a current timestamp up to which versions can be scanned and changed. With several
+         * Raft groups it waits for all members, because their logs have no common order.
+         */
+        CommitTimestamp settle(Consumer<String> waiting);
+
+        /**
+         * The versions that were committed up to a timestamp from {@link #settle}, also those that
+         * no snapshot can read. Ordered by key, then the newest first. Read page by page.
+         */
+        Iterable<Version> scan(KeyRange keys, CommitTimestamp upTo);
+
+        /**
+         * Advances the horizons in a range, removes its garbage and rewrites its files, on every
+         * member that answers.
+         *
+         * @return the members that did not answer
+         */
+        List<InstanceId> compact(KeyRange keys, Consumer<String> waiting);
+
+        /**
+         * Removes what no snapshot can read of the ranges from every file of every member: tables,
+         * write-ahead logs, manifests and Raft logs. It waits for members that are down, and for
+         * open snapshots that hold such data.
+         *
+         * @return the members; empty if this node runs alone
+         */
+        List<InstanceId> purge(List<KeyRange> ranges, Consumer<String> waiting);
+
+        /**
+         * Sets how this node removes what the layers have derived from purged ranges. A member of a
+         * cluster takes no part in a purge before this call.
+         *
+         * @param remove returns false if it has to be called again
+         */
+        void onPurge(Predicate<List<KeyRange>> remove);
+    }
+
+    /**
+     * The bytes of keys and values, before compression.
+     *
+     * @param state of the newest versions, without tombstones
+     * @param history of all other stored versions
+     */
+    record Usage(long state, long history) {}
+
+    /**
+     * One stored version of a key.
+     *
+     * @param stamp identifies it: its commit, or the begin of its bulk load
+     * @param value empty for a tombstone
+     */
+    record Version(Key key, CommitTimestamp stamp, Optional<byte[]> value) {}
 
     /**
      * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of

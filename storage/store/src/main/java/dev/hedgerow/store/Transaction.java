@@ -18,12 +18,17 @@ import java.util.function.ToLongFunction;
  */
 public interface Transaction extends Reader {
     /**
-     * A reader at an earlier timestamp. Its reads never cause a conflict.
+     * A reader of a key range at an earlier timestamp. Its reads never cause a conflict.
      *
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_REQUEST if {@code at} is after {@link
      *     #stamp()}, HISTORY_GONE if the timestamp is no longer readable
      */
-    Reader asOf(CommitTimestamp at);
+    Reader asOf(KeyRange keys, CommitTimestamp at);
+
+    /** {@link #asOf(KeyRange, CommitTimestamp)} of all keys. */
+    default Reader asOf(CommitTimestamp at) {
+        return asOf(KeyRange.ALL, at);
+    }
 
     /** Reads like this transaction, with its own writes, but never causes a conflict. */
     Reader snapshot();
@@ -44,6 +49,21 @@ public interface Transaction extends Reader {
 
     /** Deletes all entries of the range. The range counts as read. */
     void deleteRange(KeyRange range);
+
+    /**
+     * Removes all versions of a key that were committed up to a timestamp, so that no snapshot sees
+     * them any more. The key counts as written. The transaction does not see the change, and cannot
+     * also write the key. See {@link Store.Versions}.
+     */
+    void erase(Key key, CommitTimestamp upTo);
+
+    /**
+     * Replaces a version, if it still exists, for all snapshots that see it. Otherwise like {@link
+     * #erase}.
+     *
+     * @param next the key and timestamp of the version with its new value
+     */
+    void rewrite(Store.Version next);
 
     /** Adds to a counter, which is a value of eight bytes. A missing counter counts as zero. */
     void add(Key key, long delta);
@@ -71,7 +91,7 @@ public interface Transaction extends Reader {
     void addWriteConflict(Key key);
 
     /**
-     * Keeps a timestamp readable from this commit until {@link #unprotect}, for example the fork
+     * Keeps a key range readable at a timestamp, from this commit until {@link #unprotect}, for example the fork
      * point of a branch, a tag or a backup. Timestamps between it and the retention are not
      * protected. A name protects one timestamp; a later call replaces it.
      *
@@ -79,7 +99,7 @@ public interface Transaction extends Reader {
      * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if the timestamp is no longer
      *     readable, INVALID_REQUEST if it is after {@link #stamp()}
      */
-    void protect(Key name, CommitTimestamp at);
+    void protect(Key name, KeyRange keys, CommitTimestamp at);
 
     /** Ends the protection with this name, if there is one. */
     void unprotect(Key name);

@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -14,7 +15,8 @@ final class FormatFixture {
     private static final Subspace SPACE = new Subspace(100, "test");
     private static final KeyRange LOADED = KeyRange.below(SPACE, Tuple.of("loaded"));
     private static final KeyRange GONE = KeyRange.below(SPACE, Tuple.of("gone"));
-    private static final int GONE_ROWS = 100;
+    private static final KeyRange SCOPED = KeyRange.all(new Subspace(101, "scoped"));
+private static final int GONE_ROWS = 100;
     private static final Tuple EVERY_TYPE =
             Tuple.of(
                     null,
@@ -41,7 +43,8 @@ final class FormatFixture {
                 store.transact(
                                 TransactionOptions.DEFAULT.withToken(token),
                                 tx -> {
-                                    tx.put(Key.of(SPACE, EVERY_TYPE), EVERY_TYPE);
+                                    Store.Scope.create(tx, SCOPED);
+tx.put(Key.of(SPACE, EVERY_TYPE), EVERY_TYPE);
                                     tx.put(SPACE.key("changed"), Tuple.of("first"));
                                     tx.put(SPACE.key("deleted"), Tuple.of("first"));
                                     tx.put(SPACE.key("loaded", 1), Tuple.of("first"));
@@ -51,7 +54,7 @@ final class FormatFixture {
                                 })
                         .stamp();
         store.transact(tx -> {
-            tx.protect(SPACE.key("protected"), first);
+            tx.protect(SPACE.key("protected"), KeyRange.all(SPACE), first);
             tx.put(SPACE.key("changed"), Tuple.of("second"));
             tx.delete(SPACE.key("deleted"));
             tx.add(SPACE.key("count"), 2);
@@ -117,6 +120,7 @@ final class FormatFixture {
         try (var now = store.snapshot()) {
             var every = now.get(Key.of(SPACE, EVERY_TYPE)).orElseThrow();
             first = every.stamp();
+assertThat(Store.Scope.find(now, SCOPED)).contains(new Store.Scope(SCOPED, Optional.empty(), CommitTimestamp.ZERO));
             assertThat(every.key().tuple()).isEqualTo(EVERY_TYPE);
             assertThat(every.tuple()).isEqualTo(EVERY_TYPE);
             assertThat(now.get(SPACE.key("changed")).orElseThrow().tuple())
@@ -133,7 +137,7 @@ final class FormatFixture {
                     .containsExactly(Tuple.of("second"), Tuple.of("second"));
         }
         store.collect();
-        try (var then = store.snapshot(first)) {
+        try (var then = store.snapshot(KeyRange.all(SPACE), first)) {
             assertThat(then.get(SPACE.key("changed")).orElseThrow().tuple())
                     .isEqualTo(Tuple.of("first"));
             assertThat(then.get(SPACE.key("deleted"))).isPresent();

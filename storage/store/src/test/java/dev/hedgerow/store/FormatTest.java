@@ -53,8 +53,8 @@ final class FormatTest {
      * The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}.
      */
     @Test
-    void storeKeptSinceFormatFiveIsRead() throws IOException {
-        unpack("store-format-5.zip");
+    void storeKeptSinceFormatSixIsRead() throws IOException {
+        unpack("store-format-6.zip");
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
@@ -104,7 +104,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 5".formatted(format))
+                        "has format %d, and this release reads format 6".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

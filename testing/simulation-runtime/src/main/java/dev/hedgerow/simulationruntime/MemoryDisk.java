@@ -1,5 +1,8 @@
 package dev.hedgerow.simulationruntime;
 
+import java.util.function.BooleanSupplier;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
@@ -86,6 +89,14 @@ public final class MemoryDisk extends DiskFaults {
     /** Sets whether non-blocking reads find nothing in memory. */
     public void cold(boolean isCold) {
         cold = isCold;
+    }
+
+    /** Whether a key or value contains the text, now or after a crash. */
+    public boolean contains(String text) {
+        return Stream.of(live, durable)
+                .flatMap(rows -> rows.entrySet().stream())
+                .flatMap(row -> Stream.of(row.getKey(), row.getValue()))
+                .anyMatch(bytes -> new String(bytes, StandardCharsets.UTF_8).contains(text));
     }
 
     /** The number of steps that cursors have made. */
@@ -271,6 +282,23 @@ public final class MemoryDisk extends DiskFaults {
         }
 
         @Override
+        public void flush() {
+            writing.lock();
+            try {
+                check();
+                sync();
+            } finally {
+                writing.unlock();
+            }
+        }
+
+        @Override
+        public void compact(byte[] from, byte[] to) { flush(); }
+
+        @Override
+        public BooleanSupplier dropObsoleteFiles() { return () -> true; }
+
+        @Override
         public void checkpoint(Path folder) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "A simulated disk cannot be copied to " + folder);
@@ -278,8 +306,10 @@ public final class MemoryDisk extends DiskFaults {
 
         @Override
         public long bytes() {
-            return bytes(live);
-        }
+            return bytes(live); }
+
+        @Override
+        public long bytes(byte[] from, byte[] to) { return bytes(live.subMap(from, to)); }
 
         @Override
         public void close() {

@@ -71,7 +71,8 @@ public final class TestStores {
                         environment,
                         StoreOptions.DEFAULT,
                         cluster.follower());
-        for (int group = 1; group < GROUPS; group++) {
+        leader.versions().onPurge(_ -> true);
+for (int group = 1; group < GROUPS; group++) {
             var subspaces = new ArrayList<KeyRange>();
             for (int number = FIRST_SUBSPACE + group; number <= LAST_SUBSPACE; number += GROUPS) {
                 subspaces.add(KeyRange.all(new Subspace(number, "layer")));

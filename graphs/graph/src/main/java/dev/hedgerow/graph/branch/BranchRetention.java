@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Retains what later merges need: fork points and merge bases beyond the retention of the store,
+ * Retains what later merges need: fork points and merge bases beyond the retention of the graph,
  * and deleted branches that can still be a merge base (decision 0048).
  *
  * <p>The <em>successors</em> of a branch are its forks and the branches into which it was merged. A
@@ -52,7 +52,7 @@ public final class BranchRetention {
     static void keepForks(Transaction tx, GraphId graph, BranchRecord branch) {
         var space = new BranchKeys(graph, branch.number());
         for (var ancestor : branch.ancestors()) {
-            tx.protect(space.keptFork(ancestor.branch()), ancestor.upTo());
+            tx.protect(space.keptFork(ancestor.branch()), GraphKeys.all(graph), ancestor.upTo());
         }
         addSuccessor(tx, graph, branch.ancestors().getFirst().branch(), branch.number());
     }
@@ -70,7 +70,7 @@ public final class BranchRetention {
         // a concurrent drop of the branch would miss this protection
         tx.addReadConflict(GraphKeys.deletedBranch(graph, from));
         try {
-            tx.protect(mergedName(into, from), seen);
+            tx.protect(mergedName(into, from), GraphKeys.all(graph), seen);
         } catch (HedgerowException e) {
             // a fork from the past can inherit a base that is gone; only a merge that needs it
             // fails

@@ -131,7 +131,7 @@ public final class History {
         List<ChangedKey> changed =
                 CommitCodec.changed(found.layer().reader(), found.layer().space(), found.entry());
         var changes = new ArrayList<Change>(changed.size());
-        try (var then = graphContext.store().snapshot(commit.id())) {
+        try (var then = graphContext.snapshot(commit.id())) {
             var rowMapper = graphContext.rows(commit.schemaVersion());
             BranchKeys space = found.layer().space();
             for (ChangedKey change : changed) {

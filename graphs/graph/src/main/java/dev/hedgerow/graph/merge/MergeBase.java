@@ -266,7 +266,7 @@ public final class MergeBase {
         Map<Long, CommitTimestamp> inherited = new TreeMap<>();
         for (Ancestor ancestor : fresh.ancestors()) {
             var space = new BranchKeys(graph, ancestor.branch());
-            VersionVector.merged(tx.asOf(ancestor.upTo()), space)
+            VersionVector.merged(tx.asOf(GraphKeys.all(graph), ancestor.upTo()), space)
                     .forEach((branch, seen) ->
                             inherited.merge(branch, seen, (a, b) -> a.isAfter(b) ? a : b));
         }

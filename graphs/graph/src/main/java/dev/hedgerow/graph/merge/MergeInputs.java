@@ -54,7 +54,7 @@ abstract class MergeInputs implements AutoCloseable {
     }
 
     final Reader past(CommitTimestamp at) {
-        return past.computeIfAbsent(at, graphContext.store()::snapshot);
+        return past.computeIfAbsent(at, graphContext::snapshot);
     }
 
     /** The target branch. */

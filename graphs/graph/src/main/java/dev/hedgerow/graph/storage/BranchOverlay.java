@@ -37,12 +37,12 @@ public final class BranchOverlay {
 
     /** The branch in the transaction. Only its own rows can cause conflicts. */
     public static BranchOverlay of(GraphId graph, BranchRecord branch, Transaction tx) {
-        return of(graph, branch, tx, tx::asOf);
+        return of(graph, branch, tx, past(graph, tx));
     }
 
     /** The branch at the start of the transaction, read without conflicts. */
     public static BranchOverlay snapshot(GraphId graph, BranchRecord branch, Transaction tx) {
-        return of(graph, branch, tx.asOf(tx.stamp()), tx::asOf);
+        return of(graph, branch, tx.asOf(GraphKeys.all(graph), tx.stamp()), past(graph, tx));
     }
 
     /**
@@ -63,6 +63,11 @@ public final class BranchOverlay {
                             new BranchKeys(graph, ancestor.branch()), past.apply(ancestor.upTo())));
         }
         return new BranchOverlay(layers);
+    }
+
+    /** Opens the graph at earlier timestamps in a transaction. */
+    public static Function<CommitTimestamp, Reader> past(GraphId graph, Transaction tx) {
+        return at -> tx.asOf(GraphKeys.all(graph), at);
     }
 
     public List<Layer> layers() {

@@ -28,7 +28,7 @@ public final class BranchSnapshot implements AutoCloseable {
             Snapshot top =
                     resolvedView.at().equals(now.stamp())
                             ? now
-                            : keep(snapshots, graphContext.store().snapshot(resolvedView.at()));
+                            : keep(snapshots, graphContext.snapshot(resolvedView.at()));
             return open(graphContext, resolvedView.branch(), top, snapshots);
         } catch (RuntimeException e) {
             snapshots.forEach(Snapshot::close);
@@ -45,7 +45,7 @@ public final class BranchSnapshot implements AutoCloseable {
             GraphContext graphContext, BranchRecord branch, CommitTimestamp at) {
         var snapshots = new ArrayList<Snapshot>();
         try {
-            Snapshot top = keep(snapshots, graphContext.store().snapshot(at));
+            Snapshot top = keep(snapshots, graphContext.snapshot(at));
             return open(graphContext, branch, top, snapshots);
         } catch (RuntimeException e) {
             snapshots.forEach(Snapshot::close);
@@ -62,7 +62,7 @@ public final class BranchSnapshot implements AutoCloseable {
         layers.add(new Layer(new BranchKeys(graphContext.id(), branch.number()), top));
         for (BranchRecord.Ancestor ancestor : branch.ancestors()) {
             CommitTimestamp upTo = BranchRecord.min(ancestor.upTo(), top.stamp());
-            Snapshot below = keep(snapshots, graphContext.store().snapshot(upTo));
+            Snapshot below = keep(snapshots, graphContext.snapshot(upTo));
             layers.add(new Layer(new BranchKeys(graphContext.id(), ancestor.branch()), below));
         }
         var overlay = new BranchOverlay(layers);

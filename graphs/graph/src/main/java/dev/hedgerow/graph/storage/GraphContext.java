@@ -1,5 +1,7 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
@@ -26,5 +28,15 @@ public record GraphContext(
     /** The row mapper for one version of the graph's schema. */
     public RowMapper rows(int version) {
         return schemas.rows(store, id, version);
+    }
+
+    /** The keys of the graph, which are one scope of the store. */
+    public KeyRange keys() {
+        return GraphKeys.all(id);
+    }
+
+    /** Opens the graph at an earlier timestamp; fails with HISTORY_GONE. */
+    public Store.Snapshot snapshot(CommitTimestamp at) {
+        return store.snapshot(keys(), at);
     }
 }

@@ -1,5 +1,9 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.GraphId;
@@ -90,6 +94,12 @@ public final class GraphKeys {
     /** All keys of the graph except its catalog entry. */
     public static KeyRange all(GraphId graph) {
         return KeyRange.prefix(GRAPH, Tuple.of(graph.value()));
+    }
+
+    /** The retention and horizon of the graph's keys. */
+    public static Store.Scope scope(Reader reader, GraphId graph) {
+        return Store.Scope.find(reader, all(graph))
+                .orElseThrow(() -> HedgerowException.of(Failure.GRAPH_NOT_FOUND, "There is no graph %s, or it was deleted".formatted(graph)));
     }
 
     /** The graph whose keys begin with this one. */

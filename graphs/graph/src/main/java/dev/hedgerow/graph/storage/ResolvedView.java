@@ -32,14 +32,18 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
      */
     public static ResolvedView resolve(Reader now, GraphContext context, ViewAddress address) {
         return exact(now, context.id(), address, context.environment().clock())
-                .readable(now, context.id(), context.store().oldestReadable());
+                .readable(now, context.id());
     }
 
     /**
      * The same state at a later timestamp, if this one is older than the retention. A commit that
-     * was the newest one of its branch a week ago is still readable.
+     * was the newest one of its branch at the horizon is still readable.
      */
-    private ResolvedView readable(Reader now, GraphId graph, CommitTimestamp horizon) {
+    private ResolvedView readable(Reader now, GraphId graph) {
+        if (at.equals(now.stamp())) {
+            return this;
+        }
+        CommitTimestamp horizon = GraphKeys.scope(now, graph).horizon();
         boolean beforeFork =
                 branch.ancestors().stream()
                         .findFirst()

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.branch;
 
+import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A store without retention, and branches that need old versions. */
+/** A graph without retention, and branches that need old versions. */
 final class BranchRetentionTest {
     private static final SourceLocation PLACE = new SourceLocation("test", 1);
     private static final StoreOptions FORGETFUL = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
@@ -45,7 +46,13 @@ final class BranchRetentionTest {
                     new CreateGraph(
                             "t", "g", "node P { name: String @key age: I64? }", "g.pg", "ann"));
 
-    @AfterEach
+    @BeforeEach
+void keepNoHistory() {store.transact(tx -> {
+            Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
+            return graph;
+        });}
+
+@AfterEach
     void close() {
         store.close();
     }
@@ -70,7 +77,7 @@ final class BranchRetentionTest {
     }
 
     private void assertGone(CommitTimestamp at) {
-        assertThatThrownBy(() -> store.snapshot(at).close())
+        assertThatThrownBy(() -> store.snapshot(graph.keys(), at).close())
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.HISTORY_GONE));

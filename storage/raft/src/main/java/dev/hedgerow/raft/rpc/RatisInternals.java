@@ -12,19 +12,19 @@ import org.apache.ratis.util.LifeCycle;
 
 /** Corrects states of Apache Ratis 3.3.0 for which it has no public method (decision 0037). */
 final class RatisInternals {
-    private static final String PACKAGE = "org.apache.ratis.server.impl.";
-    private static final String UNSUPPORTED = "This version of Apache Ratis is not supported";
-    private static final Method CATCH_UP = find("FollowerInfoImpl", "catchUp");
+    private static final String PACKAGE = "org.apache.ratis.server.";
+    static final String UNSUPPORTED = "This version of Apache Ratis is not supported";
+    private static final Method CATCH_UP = find("impl.FollowerInfoImpl", "catchUp");
     private static final Method START_AS_PEER =
-            find("RaftServerImpl", "startAsPeer", RaftPeerRole.class);
+            find("impl.RaftServerImpl", "startAsPeer", RaftPeerRole.class);
 
-    private static final Method ROLE = find("RaftServerImpl", "getRole");
-    private static final Method FOLLOWER_STATE = find("RoleInfo", "getFollowerState");
-    private static final Field STOPPED = field("FollowerState", "stopped");
+    private static final Method ROLE = find("impl.RaftServerImpl", "getRole");
+    private static final Method FOLLOWER_STATE = find("impl.RoleInfo", "getFollowerState");
+    private static final Field STOPPED = field("impl.FollowerState", "stopped");
 
     private RatisInternals() {}
 
-    private static Field field(String type, String name) {
+    static Field field(String type, String name) {
         try {
             Field field = Class.forName(PACKAGE + type).getDeclaredField(name);
             field.setAccessible(true);
@@ -34,7 +34,7 @@ final class RatisInternals {
         }
     }
 
-    private static Method find(String type, String name, Class<?>... parameters) {
+    static Method find(String type, String name, Class<?>... parameters) {
         try {
             Method method = Class.forName(PACKAGE + type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class StoreFolder {
     /** The format of this release. */
-    public static final int FORMAT = 5;
+    public static final int FORMAT = 6;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";

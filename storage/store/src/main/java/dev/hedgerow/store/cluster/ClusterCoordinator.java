@@ -1,5 +1,7 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
@@ -85,6 +87,10 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         return groups.configuration();
     }
 
+    public Members members() {
+        return new ClusterMembers(groups, clients, replica, environment.clock());
+    }
+
     /** See {@link Store#catchUp}. */
     public void catchUp(Deadline deadline) {
         try (var now = read(deadline)) {
@@ -155,6 +161,19 @@ public final class ClusterCoordinator implements TransactionCoordinator {
 
     @Override
     public VersionedReader read(Deadline deadline) {
+        while (true) {
+            try {
+                return readOnce(deadline);
+            } catch (HedgerowException e) {
+                // the horizon of a scope can pass a timestamp before its reader has pinned it
+                if (e.failure() != Failure.HISTORY_GONE || deadline.passed(environment.clock())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private VersionedReader readOnce(Deadline deadline) {
         // the leader sends no request, so its reads need not wait for each other
         Optional<CommitTimestamp> here = system.leadership().flatMap(Leadership::stamp);
         if (here.isPresent()) {

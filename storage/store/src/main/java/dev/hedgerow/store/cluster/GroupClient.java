@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
@@ -240,4 +241,6 @@ public final class GroupClient {
     void close() {
         state.close();
     }
+
+    ReplicatedLog log() { return group.log(); }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.store.commit;
 
+import java.util.List;
+import dev.hedgerow.store.version.VersionEdit;
 import org.jspecify.annotations.Nullable;
 
 /** The change of one key in a transaction. */
@@ -8,6 +10,9 @@ public sealed interface Change {
     record Put(byte[] value) implements Change {}
 
     record Delete() implements Change {}
+
+    /** Changes of stored versions, as a sequence of encoded {@link VersionEdit}s. */
+    record Edit(List<byte[]> edits) implements Change {}
 
     /** A value with timestamps at these offsets, which the commit fills in. */
     record PutStamped(byte[] value, int[] stampOffsets) implements Change {}

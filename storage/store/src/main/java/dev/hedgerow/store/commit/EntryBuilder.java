@@ -1,5 +1,6 @@
 package dev.hedgerow.store.commit;
 
+import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -166,6 +167,7 @@ public final class EntryBuilder {
         return switch (change) {
             case Change.Put(byte[] value) -> StorageFormat.value(value);
             case Change.Delete _ -> StorageFormat.DELETED;
+case Change.Edit(List<byte[]> edits) -> VersionEdit.stored(edits);
             case Change.PutStamped(byte[] value, int[] offsets) ->
                     StorageFormat.value(filled(value, offsets, commitTimestamp));
             case Change.InPlace(var counter, long operand, _) ->
@@ -185,7 +187,7 @@ public final class EntryBuilder {
     private @Nullable Long current(Key key) {
         for (; indexed < writes.size(); indexed++) {
             Versioned write = writes.get(indexed);
-            if (!StorageFormat.isLoaded(write.value())) {
+            if (!StorageFormat.isLoaded(write.value()) && !StorageFormat.isEdit(write.value())) {
                 written.put(write.key(), write.value());
             }
         }

@@ -1,5 +1,8 @@
 package dev.hedgerow.store.commit;
 
+import dev.hedgerow.store.version.RangeAt;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -43,7 +46,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     private final Set<Key> writeConflicts = new HashSet<>();
     private final Set<Key> keysRead = new HashSet<>();
     private final List<KeyRange> rangesRead = new ArrayList<>();
-    private final Map<CommitTimestamp, VersionedReader> past = new HashMap<>();
+    private final Map<RangeAt, VersionedReader> past = new HashMap<>();
     private final ReadYourWritesReader checked = new ReadYourWritesReader(true);
     private final ReadYourWritesReader unchecked = new ReadYourWritesReader(false);
     private byte @Nullable [] receipt;
@@ -91,12 +94,12 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     }
 
     @Override
-    public Reader asOf(CommitTimestamp at) {
+    public Reader asOf(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "%s is not in the past of %s".formatted(at, stamp()));
         }
-        return past.computeIfAbsent(at, readers::at);
+        return past.computeIfAbsent(new RangeAt(keys, at), readers::at);
     }
 
     @Override
@@ -137,6 +140,26 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         for (Entry entry : stream(range)) {
             delete(entry.key());
         }
+    }
+
+    @Override
+    public void erase(Key key, CommitTimestamp upTo) {
+        edit(key, new VersionEdit.Erase(upTo));
+    }
+
+    @Override
+    public void rewrite(Store.Version next) {
+        edit(next.key(), new VersionEdit.Rewrite(next.stamp(), next.value()));
+    }
+
+    private void edit(Key key, VersionEdit edit) {
+        if (!(changes.computeIfAbsent(key, _ -> new Change.Edit(new ArrayList<>())) instanceof Change.Edit(List<byte[]> edits))) {
+            throw new IllegalStateException("a transaction writes a key and edits its versions");
+        }
+        byte[] encoded = edit.encode();
+        count(key.bytes().length, 0);
+        bytes += encoded.length;
+        edits.add(encoded);
     }
 
     @Override
@@ -195,8 +218,8 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     }
 
     @Override
-    public void protect(Key name, CommitTimestamp at) {
-        ProtectedTimestamps.protect(this, name, at);
+    public void protect(Key name, KeyRange keys, CommitTimestamp at) {
+        ProtectedTimestamps.protect(this, name, new RangeAt(keys, at));
     }
 
     @Override
@@ -244,8 +267,9 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
 
     private void change(Key key, Change change, int valueBytes) {
         count(key.bytes().length, valueBytes);
-        changes.put(key, change);
-    }
+        if (changes.put(key, change) instanceof Change.Edit) {
+            throw new IllegalStateException("a transaction writes a key and edits its versions");
+        } }
 
     /** Refuses a key or value that is too long for the store. */
     public static void checkSize(int keyBytes, int valueBytes) {
@@ -304,6 +328,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
             Change own = changes.get(key);
             return switch (own) {
                 case null -> read(key);
+case Change.Edit _ -> read(key);
                 case Change.Put(byte[] value) ->
                         Optional.of(new Entry(key, value, CommitTimestamp.MAX));
                 case Change.PutStamped(byte[] value, _) ->

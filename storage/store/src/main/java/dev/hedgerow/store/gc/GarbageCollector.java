@@ -1,5 +1,8 @@
 package dev.hedgerow.store.gc;
 
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import java.util.Optional;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -13,7 +16,6 @@ import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.version.ProtectedTimestamps;
-import dev.hedgerow.store.version.RetainedVersions;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.TombstoneRangeCache;
 import java.lang.System.Logger;
@@ -48,6 +50,9 @@ public final class GarbageCollector {
     private final Environment environment;
     private final StoreOptions options;
     private final ReentrantLock passing = new ReentrantLock();
+    /** Held during a step, which can write keys that it has read before they were erased. */
+    private final ReentrantLock stepping = new ReentrantLock();
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition closing = lock.newCondition();
     private boolean closed;
@@ -135,10 +140,10 @@ public final class GarbageCollector {
         passing.lock();
         try {
             byte[] from = background ? storage.read(StorageFormat.SWEPT).orElse(START) : START;
-            long removed = 0;
-            while (!isClosed()) {
+            var history = new ReadableHistory(horizon, readers);
+long removed = 0; while (!isClosed()) {
                 long begun = environment.clock().nanos();
-                var step = step(from);
+                var step = step(history, from, Optional.empty());
                 removed += step.removed();
                 if (step.next() == null) {
                     return removed;
@@ -154,57 +159,90 @@ public final class GarbageCollector {
         }
     }
 
+    /**
+     * Removes all garbage of a range now, without advancing a horizon.
+     *
+     * @return false if open snapshots have kept some of it, or the store was closed
+     */
+    public boolean collect(KeyRange keys) {
+        var history = new ReadableHistory(horizon, readers);
+        byte[] from = StorageFormat.beforeVersions(keys.from().bytes());
+        boolean isComplete = true;
+        while (from != null && !isClosed()) {
+            var step = step(history, from, Optional.of(keys.to()));
+            isComplete &= step.pinned() == 0;
+            from = step.next();
+        }
+        return isComplete && from == null;
+    }
+
+    /** Deletes the stored position, which can be an erased key. A restart repeats the pass. */
+    public void forgetPosition() {
+        var batch = new Batch();
+        batch.delete(StorageFormat.SWEPT);
+        storage.write(batch);
+    }
+
     /** The result of one step and the start of the next one; null after the last key. */
-    private record Step(long removed, byte @Nullable [] next) {
-        private Step(long removed, byte @Nullable [] next) {
+    private record Step(long removed, int pinned, byte @Nullable [] next) {
+        private Step(long removed, int pinned, byte @Nullable [] next) {
             this.removed = removed;
+            this.pinned = pinned;
             this.next = next;
         }
     }
 
-    private Step step(byte[] from) {
+    /**
+     * @param end of a range; empty for a pass over all keys, whose position is stored
+     */
+    private Step step(ReadableHistory history, byte[] from, Optional<Key> end) {
+        stepping.lock();
+        try {
+            return sweep(history, from, end);
+        } finally {
+            stepping.unlock();
+        }
+    }
+
+    private Step sweep(ReadableHistory history, byte[] from, Optional<Key> end) {
         var garbage = new Batch();
         byte[] next;
-        RetainedVersions retainedVersions = kept();
+        int pinned;
+        Key to = end.orElse(KeyRange.ALL.to());
         CommitTimestamp now = readers.visible();
         // a backup must not go back to a timestamp at which the deleted versions were readable
         replica.storeVisible();
-        try (var at = storage.cursor()) {
+        try (var at = storage.sequentialCursor(); var newest = readers.newest()) {
             at.seek(from);
-            var sweep = new VersionPruner(at, retainedVersions, bulkLoadRegistry, garbage);
+            var sweep = new VersionPruner(at, bulkLoadRegistry, garbage);
+            RetainedVersions retained = null;
             boolean more = true;
-            for (int keys = 0; keys < KEYS_PER_STEP && more && stands(at); keys++) {
+            for (int keys = 0; keys < KEYS_PER_STEP && more && isBefore(at, to); keys++) {
                 from = StorageFormat.beforeOwnVersions(at.key());
+                if (retained == null || !isBefore(at, retained.end())) {
+                    retained = history.from(StorageFormat.key(at.key()), newest);
+                }
                 boolean token = IdempotencyTokens.isToken(at.key());
-                if (token
-                        && IdempotencyTokens.isOver(
-                                at.key(), at.value(), retention.tokensBefore(), now)) {
+                if (token && IdempotencyTokens.isOver(at.key(), at.value(), retention.tokensBefore(), now)) {
                     garbage.delete(at.key());
                     at.next();
                 } else {
-                    more = sweep.sweep(DELETES_PER_STEP);
+                    more = sweep.sweep(retained, retained.isScope() || end.isPresent(), DELETES_PER_STEP);
                 }
             }
-            next = !more ? from : stands(at) ? at.key() : null;
+            next = !more ? from : isBefore(at, to) ? at.key() : null;
+            pinned = sweep.pinned();
         }
         int removed = garbage.size();
-        garbage.put(StorageFormat.SWEPT, next == null ? START : next);
-        storage.write(garbage);
-        return new Step(removed, next);
-    }
-
-    private static boolean stands(Storage.Cursor at) {
-        return at.valid() && StorageFormat.isData(at.key());
-    }
-
-    /** The readable timestamps. They must be read in this order; see {@link Horizon}. */
-    private RetainedVersions kept() {
-        CommitTimestamp oldest = horizon.oldest();
-        try (var now = readers.now()) {
-            var moments = ProtectedTimestamps.moments(now);
-            moments.addAll(horizon.pinned());
-            return new RetainedVersions(oldest, moments);
+        if (end.isEmpty()) {
+            garbage.put(StorageFormat.SWEPT, next == null ? START : next);
         }
+        replica.deleteGarbage(garbage);
+        return new Step(removed, pinned, next);
+    }
+
+    private static boolean isBefore(Storage.Cursor at, Key end) {
+        return at.valid() && StorageFormat.isData(at.key()) && StorageFormat.compareKey(at.key(), end) < 0;
     }
 
     private boolean isClosed() {

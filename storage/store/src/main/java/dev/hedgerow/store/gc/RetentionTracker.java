@@ -1,5 +1,6 @@
 package dev.hedgerow.store.gc;
 
+import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -60,6 +61,7 @@ public final class RetentionTracker implements Retention {
 
     @Override
     public CommitTimestamp advance() {
+Scopes.advance(store, KeyRange.ALL);
         return versions.isDue(age()) ? store.transact(this::advance) : store.oldestReadable();
     }
 

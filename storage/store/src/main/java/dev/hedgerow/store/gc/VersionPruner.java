@@ -5,7 +5,6 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.version.RetainedVersions;
 import java.util.ArrayList;
 
 /** Finds the versions of one key that no readable timestamp shows. */
@@ -14,17 +13,17 @@ final class VersionPruner {
     private static final int STEPS_BEFORE_SEEK = 4;
 
     private final Storage.Cursor at;
-    private final RetainedVersions retainedVersions;
+    
     private final BulkLoadRegistry bulkLoadRegistry;
     private final Batch garbage;
+private int pinned;
 
     VersionPruner(
             Storage.Cursor at,
-            RetainedVersions retainedVersions,
             BulkLoadRegistry bulkLoadRegistry,
             Batch garbage) {
         this.at = at;
-        this.retainedVersions = retainedVersions;
+        
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.garbage = garbage;
     }
@@ -33,12 +32,13 @@ final class VersionPruner {
      * Checks the versions of the cursor's current key, newest first, and leaves the cursor on the
      * next key.
      *
+     * @param all whether to look for the rows of abandoned loads above the horizon too
      * @param max the maximum number of deletions in the batch; the rest is left for the next pass
      * @return false if versions are left
      */
-    boolean sweep(int max) {
+    boolean sweep(RetainedVersions retainedVersions, boolean all, int max) {
         byte[] first = at.key();
-        skipAboveHorizon(first);
+        if (!all) { skipAbove(first, retainedVersions.horizon()); }
         CommitTimestamp newer = CommitTimestamp.MAX;
         var deletions = new ArrayList<byte[]>();
         while (at.valid() && StorageFormat.sameKey(at.key(), first)) {
@@ -54,9 +54,10 @@ final class VersionPruner {
                 at.next();
                 continue;
             }
-            if (!retainedVersions.needs(version, newer)) {
-                garbage.delete(here);
-            } else if (StorageFormat.isDeleted(kind)) {
+            boolean isNeeded = retainedVersions.needs(version, newer);
+            boolean isPinned = !isNeeded && retainedVersions.pins(version, newer);
+            pinned += isPinned ? 1 : 0;
+            if (!isNeeded && !isPinned) { garbage.delete(here); } else if (StorageFormat.isDeleted(kind) && !version.isAfter(retainedVersions.horizon())) {
                 deletions.add(here);
             } else {
                 deletions.clear();
@@ -69,13 +70,16 @@ final class VersionPruner {
         return true;
     }
 
-    private void skipAboveHorizon(byte[] first) {
+    /** The number of versions that were kept only for open snapshots. */
+    int pinned() { return pinned; }
+
+    private void skipAbove(byte[] first, CommitTimestamp horizon) {
         byte[] target =
                 StorageFormat.versioned(
-                        first, 1, StorageFormat.keyEnd(first), retainedVersions.horizon());
+                        first, 1, StorageFormat.keyEnd(first), horizon);
         for (int step = 0; step < STEPS_BEFORE_SEEK; step++) {
             boolean above = at.valid() && StorageFormat.sameKey(at.key(), first);
-            if (!above || !StorageFormat.stamp(at.key()).isAfter(retainedVersions.horizon())) {
+            if (!above || !StorageFormat.stamp(at.key()).isAfter(horizon)) {
                 return;
             }
             at.next();

@@ -1,5 +1,7 @@
 package dev.hedgerow.store.replica;
 
+import dev.hedgerow.store.version.Scopes;
+import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.Batch;
@@ -47,6 +49,9 @@ public final class Replica implements AutoCloseable {
     /** Held while an entry is applied. */
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** Held while old versions change, so that an edit never restores a collected version. */
+    private final ReentrantLock editing = new ReentrantLock();
+
     /**
      * @param rowBytes the approximate size of the cache for rows
      */
@@ -87,6 +92,7 @@ public final class Replica implements AutoCloseable {
         // the horizon must not pass a group that has applied less than the system group
         try (var now = state().hasOneGroup() ? readers.newest() : readers.now()) {
             horizon.moveTo(ProtectedTimestamps.oldest(now));
+            Scopes.intersecting(now, KeyRange.ALL).forEach(scope -> horizon.scopeMovedTo(scope.horizon()));
         }
     }
 
@@ -201,8 +207,7 @@ public final class Replica implements AutoCloseable {
         tombstoneRanges.beforeWrite(changes, !loaded.isEmpty(), stamp);
         var next = new Position(before.index() + 1, stamp);
         Batch batch = batch(group, entry, new StoredPosition(next, position));
-        Optional<Position> added = addGroup(changes, batch);
-        storage.write(batch);
+        Optional<Position> added = addGroup(changes, batch); store(batch, changes);
         loads.apply(records);
         if (loaded.isEmpty()) {
             rows.onCommit(changes);
@@ -213,6 +218,31 @@ public final class Replica implements AutoCloseable {
         publish(group, entry, added);
         visible.run();
         watches.committed(changes, loaded);
+    }
+
+    private void store(Batch batch, List<Versioned> changes) {
+        List<Versioned> edits = changes.stream().filter(each -> StorageFormat.isEdit(each.value())).toList();
+        if (edits.isEmpty()) {
+            storage.write(batch);
+            return;
+        }
+        editing.lock();
+        try (var at = storage.cursor()) {
+            edits.forEach(edit -> VersionEdit.apply(edit, at, loads, batch));
+            storage.write(batch);
+        } finally {
+            editing.unlock();
+        }
+    }
+
+    /** Writes a batch of garbage collection. */
+    public void deleteGarbage(Batch garbage) {
+        editing.lock();
+        try {
+            storage.write(garbage);
+        } finally {
+            editing.unlock();
+        }
     }
 
     /** The first position of the group that the changes create, if they do. */
@@ -269,7 +299,7 @@ public final class Replica implements AutoCloseable {
     private static Batch batch(int group, Entry entry, StoredPosition position) {
         var batch = new Batch();
         for (Versioned write : entry.writes()) {
-            batch.put(StorageFormat.versioned(write.key(), write.stamp()), write.value());
+            if (!StorageFormat.isEdit(write.value())) { batch.put(StorageFormat.versioned(write.key(), write.stamp()), write.value()); }
         }
         entry.prepared()
                 .forEach(intent ->

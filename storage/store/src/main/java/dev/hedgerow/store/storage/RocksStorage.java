@@ -1,5 +1,14 @@
 package dev.hedgerow.store.storage;
 
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.Set;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Range;
+import org.rocksdb.Slice;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
@@ -67,7 +76,8 @@ public final class RocksStorage implements Storage {
     private final ReadOptions passing = new ReadOptions().setFillCache(false);
     private final FolderLock lock;
     private final RocksDB rocks;
-    private final Path staged;
+    private final Path folder;
+private final Path staged;
     private final FileStore files;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
 
@@ -80,8 +90,8 @@ public final class RocksStorage implements Storage {
      * @param memoryBytes of cached blocks and write buffers together
      * @param durability who repeats the newest writes after a crash
      */
-    public RocksStorage(Path folder, long memoryBytes, Durability durability) {
-        writing =
+    public RocksStorage(Path folder, long memoryBytes, Durability durability) { this.folder = folder;
+writing =
                 durability == Durability.OWN_LOG
                         ? new WriteOptions().setSync(true)
                         : new WriteOptions().setDisableWAL(true);
@@ -94,9 +104,7 @@ public final class RocksStorage implements Storage {
                         .setBlockCache(cache)
                         .setFilterPolicy(new BloomFilter(10))
                         .setFormatVersion(5);
-        options =
-                new Options()
-                        .setCreateIfMissing(true)
+        options = ObsoleteFiles.options().setCreateIfMissing(true)
                         .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                         .setTableFormatConfig(table)
                         .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -203,7 +211,7 @@ public final class RocksStorage implements Storage {
     private Cursor cursor(ReadOptions how) {
         begin();
         try {
-            return new RocksCursor(rocks.newIterator(how));
+            return new RocksCursor(this, rocks.newIterator(how));
         } catch (RuntimeException | Error e) {
             end();
             throw e;
@@ -313,6 +321,46 @@ public final class RocksStorage implements Storage {
     }
 
     @Override
+    public void flush() {
+        begin();
+        try (var how = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            rocks.flush(how);
+        } catch (RocksDBException e) {
+            throw failed(e, "written");
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public void compact(byte[] from, byte[] to) {
+        begin();
+        // tombstones contain their keys, and only the last level drops them
+        try (var how = new CompactRangeOptions().setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
+            rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, how);
+        } catch (RocksDBException e) {
+            throw failed(e, "compacted");
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public BooleanSupplier dropObsoleteFiles() {
+        return new ObsoleteFiles(this, folder)::areGone;
+    }
+
+    /** The names of the SST files of the current state. */
+    Set<String> liveTables() {
+        begin();
+        try {
+            return rocks.getLiveFilesMetaData().stream().map(file -> Path.of(file.fileName()).getFileName().toString()).collect(Collectors.toSet());
+        } finally {
+            end();
+        }
+    }
+
+    @Override
     public void checkpoint(Path folder) {
         begin();
         try (var checkpoint = Checkpoint.create(rocks)) {
@@ -337,7 +385,17 @@ public final class RocksStorage implements Storage {
         }
     }
 
-    private HedgerowException failed(RocksDBException e, String what) {
+    @Override
+    public long bytes(byte[] from, byte[] to) {
+        begin();
+        try (var start = new Slice(from); var limit = new Slice(to)) {
+            return rocks.getApproximateSizes(List.of(new Range(start, limit)), SizeApproximationFlag.INCLUDE_FILES, SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        } finally {
+            end();
+        }
+    }
+
+    HedgerowException failed(RocksDBException e, String what) {
         Failure failure = failure(e.getStatus());
         var failed =
                 HedgerowException.causedBy(
@@ -362,15 +420,11 @@ public final class RocksStorage implements Storage {
                 : Failure.INPUT_OUTPUT;
     }
 
-    private static boolean isIncomplete(@Nullable Status status) {
-        return status != null && status.getCode() == Status.Code.Incomplete;
-    }
-
     private void begin() {
         nativeAccessGuard.enter();
     }
 
-    private void end() {
+    void end() {
         nativeAccessGuard.leave();
     }
 
@@ -397,104 +451,4 @@ public final class RocksStorage implements Storage {
         }
     }
 
-    private final class RocksCursor implements Cursor {
-        private final RocksIterator iterator;
-        private boolean open = true;
-        private boolean missed;
-
-        /** Buffer for the first bytes of values, created on demand. */
-        private @Nullable ByteBuffer head;
-
-        /** The current key, decoded on demand. */
-        private byte @Nullable [] key;
-
-        RocksCursor(RocksIterator iterator) {
-            this.iterator = iterator;
-        }
-
-        @Override
-        public void seek(byte[] key) {
-            this.key = null;
-            iterator.seek(key);
-        }
-
-        @Override
-        public void seekBack(byte[] key) {
-            this.key = null;
-            iterator.seekForPrev(key);
-        }
-
-        @Override
-        public void next() {
-            this.key = null;
-            iterator.next();
-        }
-
-        @Override
-        public void previous() {
-            this.key = null;
-            iterator.prev();
-        }
-
-        @Override
-        public boolean valid() {
-            missed = false;
-            if (iterator.isValid()) {
-                return true;
-            }
-            try {
-                iterator.status();
-            } catch (RocksDBException e) {
-                missed = isIncomplete(e.getStatus());
-                if (!missed) {
-                    throw failed(e, "read");
-                }
-            }
-            return false;
-        }
-
-        @Override
-        public boolean missed() {
-            return missed;
-        }
-
-        @Override
-        public byte[] key() {
-            byte[] here = key == null ? iterator.key() : key;
-            key = here;
-            return here;
-        }
-
-        @Override
-        public byte[] value() {
-            return iterator.value();
-        }
-
-        @Override
-        public int key(byte[] into, int at) {
-            return iterator.key(into, at, into.length - at);
-        }
-
-        @Override
-        public int value(byte[] into, int at) {
-            return iterator.value(into, at, into.length - at);
-        }
-
-        @Override
-        public byte valueHead() {
-            ByteBuffer first = head == null ? ByteBuffer.allocateDirect(1) : head.clear();
-            head = first;
-            iterator.value(first);
-            return first.get(0);
-        }
-
-        @Override
-        public void close() {
-            if (open) {
-                open = false;
-                iterator.close();
-                end();
-            }
-        }
-    }
 }

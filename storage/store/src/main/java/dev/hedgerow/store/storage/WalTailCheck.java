@@ -25,8 +25,8 @@ import java.util.List;
  */
 final class WalTailCheck {
     private static final System.Logger LOG = System.getLogger(WalTailCheck.class.getName());
-    private static final String SUFFIX = ".log";
-    private static final String CUT = ".cut-";
+    static final String SUFFIX = ".log";
+    static final String CUT = ".cut-";
 
     /** Copies of cut tails that are kept; the oldest copies are deleted. */
     private static final int COPIES_MAX = 8;

@@ -1,30 +1,56 @@
 package dev.hedgerow.store.version;
 
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.hedgerow.store.KeyRange;
+import java.util.List;
+import java.util.Map;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.NavigableSet;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Tracks the oldest readable timestamp and the timestamps in use. A reader pins its timestamp first
- * and then checks that it is readable. Garbage collection reads {@link #oldest} first, then the
+ * Tracks the oldest readable timestamps and the timestamps in use. A reader pins its timestamp first
+ * and then checks that it is readable. Garbage collection reads the horizons first, then the
  * protections, and the pins last. So it sees the pin of every reader whose check succeeded.
+ *
+ * <p>The horizons of scopes are rows. Their maximum is also here, so that a reader of a recent
+ * timestamp need not read them.
  */
 public final class Horizon {
     private final AtomicReference<CommitTimestamp> oldest =
             new AtomicReference<>(CommitTimestamp.ZERO);
+    private final AtomicReference<CommitTimestamp> highest = new AtomicReference<>(CommitTimestamp.ZERO);
     private final PinnedTimestamps pins = new PinnedTimestamps();
+    private final Map<RangeAt, Integer> rangePins = new ConcurrentHashMap<>();
 
+    /** The horizon of the keys outside of scopes. */
     public CommitTimestamp oldest() {
         return oldest.get();
     }
 
     /** Called when the new horizon is durable. */
     public void moveTo(CommitTimestamp commitTimestamp) {
-        oldest.accumulateAndGet(commitTimestamp, (a, b) -> a.isAfter(b) ? a : b);
+        scopeMovedTo(commitTimestamp);
+        oldest.accumulateAndGet(commitTimestamp, CommitTimestamp::max);
     }
 
+    /** Called before garbage collection uses this horizon of a scope. */
+    public void scopeMovedTo(CommitTimestamp commitTimestamp) {
+        highest.accumulateAndGet(commitTimestamp, CommitTimestamp::max);
+    }
+
+    /** Whether all keys are readable at the timestamp. */
     boolean holds(CommitTimestamp at) {
-        return !oldest().isAfter(at);
+        return !highest.get().isAfter(at);
+    }
+
+    void pin(RangeAt read) {
+        rangePins.merge(read, 1, Integer::sum);
+    }
+
+    void unpin(RangeAt read) {
+        rangePins.computeIfPresent(read, (_, count) -> count == 1 ? null : count - 1);
     }
 
     void pin(CommitTimestamp at) {
@@ -35,7 +61,10 @@ public final class Horizon {
         pins.unpin(at);
     }
 
-    public NavigableSet<CommitTimestamp> pinned() {
-        return pins.all();
+    public List<RangeAt> pinned() {
+        var all = new ArrayList<RangeAt>();
+        rangePins.keySet().forEach(all::add);
+        pins.all().forEach(at -> all.add(new RangeAt(KeyRange.ALL, at)));
+        return all;
     }
 }

@@ -1,5 +1,8 @@
 package dev.hedgerow.store.version;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -14,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Stores which past timestamps can be read: the horizon, and named timestamps before it. The
+ * Stores which past timestamps can be read: the horizon, and named timestamps of key ranges before it. The
  * transaction that writes a protection reads the horizon, and the transaction that advances the
  * horizon conflicts with it. So a timestamp is protected in time, or the protection is refused.
  * Below the horizon the set of readable timestamps only shrinks, so garbage collection needs no
@@ -38,18 +41,19 @@ public final class ProtectedTimestamps {
     }
 
     /** Protects the timestamp under the name, and replaces the previous one. */
-    public static void protect(Transaction tx, Key name, CommitTimestamp at) {
+    public static void protect(Transaction tx, Key name, RangeAt read) {
+CommitTimestamp at = read.at();
         if (at.isAfter(tx.stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "%s is not in the past and cannot be protected".formatted(at));
         }
-        if (oldest(tx).isAfter(at) && !isProtected(tx, at)) {
+        if (!isReadable(tx, read, () -> oldest(tx))) {
             throw expired(at);
         }
         unprotect(tx, name);
         tx.put(named(name), Tuple.of(at));
-        tx.put(moment(at, name), Tuple.of());
+        tx.put(moment(at, name), Tuple.of(read.keys().from().bytes(), read.keys().to().bytes()));
     }
 
     public static void unprotect(Transaction tx, Key name) {
@@ -71,18 +75,33 @@ public final class ProtectedTimestamps {
         return reader.get(named(name)).map(entry -> entry.tuple().stamp(0));
     }
 
-    static boolean isProtected(Reader reader, CommitTimestamp at) {
-        var range = KeyRange.below(PROTECTIONS, MOMENTS.with(at));
-        return !reader.scan(range, 1, Reader.Direction.ASCENDING).isEmpty();
+    /**
+     * Whether the range is at or after its horizon, or one protection covers it.
+     *
+     * @param outside the horizon of the keys outside of scopes
+     */
+    static boolean isReadable(Reader reader, RangeAt read, Supplier<CommitTimestamp> outside) {
+        if (!Scopes.horizon(reader, read.keys(), outside).isAfter(read.at())) {
+            return true;
+        }
+        for (var entry : reader.stream(KeyRange.below(PROTECTIONS, MOMENTS.with(read.at())))) {
+            if (decode(entry).keys().contains(read.keys())) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** All protected timestamps. */
-    public static NavigableSet<CommitTimestamp> moments(Reader reader) {
-        var moments = new TreeSet<CommitTimestamp>();
-        for (var entry : reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))) {
-            moments.add(entry.key().tuple().stamp(1));
-        }
-        return moments;
+    /** All protections. */
+    public static List<RangeAt> all(Reader reader) {
+        var all = new ArrayList<RangeAt>();
+        reader.stream(KeyRange.below(PROTECTIONS, MOMENTS)).forEach(entry -> all.add(decode(entry)));
+        return all;
+    }
+
+    private static RangeAt decode(Reader.Entry entry) {
+        Tuple row = entry.tuple();
+        return new RangeAt(new KeyRange(Key.wrap(row.bytes(0)), Key.wrap(row.bytes(1))), entry.key().tuple().stamp(1));
     }
 
     public static HedgerowException expired(CommitTimestamp at) {

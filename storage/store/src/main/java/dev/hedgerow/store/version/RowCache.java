@@ -127,8 +127,8 @@ public final class RowCache {
             try {
                 newest = newest.max(write.stamp());
                 Row cached = rows.get(write.key());
-                if (cached != null && cached.since().isAfter(write.stamp())) {
-                    // the earlier owner of a range can apply its log after the next one
+                // the earlier owner of a range can apply its log after the next one
+                if (cached != null && (cached.since().isAfter(write.stamp()) || StorageFormat.isEdit(write.value()))) {
                     rows.remove(write.key());
                     bytes -= bytes(write.key(), cached);
                 } else if (cached != null) {

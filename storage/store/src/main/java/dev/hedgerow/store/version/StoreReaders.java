@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.WouldBlockException;
@@ -72,22 +73,34 @@ public final class StoreReaders {
         }
     }
 
+    /** {@link #at(RangeAt)} of all keys. */
+    public VersionedReader at(CommitTimestamp at) {
+        horizon.pin(at);
+        return checked(new RangeAt(KeyRange.ALL, at), () -> horizon.unpin(at));
+    }
+
     /**
-     * Reads at an earlier timestamp.
+     * Reads a range at an earlier timestamp.
      *
      * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if it is no longer readable
      */
-    public VersionedReader at(CommitTimestamp at) {
-        horizon.pin(at);
+    public VersionedReader at(RangeAt read) {
+        horizon.pin(read);
+        return checked(read, () -> horizon.unpin(read));
+    }
+
+    private VersionedReader checked(RangeAt read, Runnable unpin) {
+        CommitTimestamp at = read.at();
         try {
-            if (!horizon.holds(at) && !isProtected(at)) {
+            if (!horizon.holds(at) && !isReadable(read)) {
                 throw ProtectedTimestamps.expired(at);
             }
         } catch (RuntimeException | Error e) {
-            horizon.unpin(at);
+            unpin.run();
             throw e;
         }
-        return reader(at.isAfter(visible()) ? anywhere.with(barriers.apply(at)) : anywhere, at);
+        var source = at.isAfter(visible()) ? anywhere.with(barriers.apply(at)) : anywhere;
+        return new VersionedReader(source, bulkLoadRegistry, tombstoneRanges, read, unpin);
     }
 
     /** Reads at a recent timestamp, as far as the data is in memory and small. */
@@ -100,15 +113,15 @@ public final class StoreReaders {
         return reader(inMemory, at);
     }
 
-    private boolean isProtected(CommitTimestamp at) {
+    private boolean isReadable(RangeAt read) {
         try (var now = now()) {
-            return ProtectedTimestamps.isProtected(now, at);
+            return ProtectedTimestamps.isReadable(now, read, horizon::oldest);
         }
     }
 
     private VersionedReader reader(VersionedReader.Source source, CommitTimestamp at) {
         return new VersionedReader(
-                source, bulkLoadRegistry, tombstoneRanges, at, () -> horizon.unpin(at));
+                source, bulkLoadRegistry, tombstoneRanges, new RangeAt(KeyRange.ALL, at), () -> horizon.unpin(at));
     }
 
     /** Reads the newest versions, even those with an unknown outcome, and pins nothing. */
@@ -121,6 +134,6 @@ public final class StoreReaders {
      * nothing.
      */
     public VersionedReader unchecked(CommitTimestamp at) {
-        return new VersionedReader(anywhere, bulkLoadRegistry, null, at, () -> {});
+        return new VersionedReader(anywhere, bulkLoadRegistry, null, new RangeAt(KeyRange.ALL, at), () -> {});
     }
 }

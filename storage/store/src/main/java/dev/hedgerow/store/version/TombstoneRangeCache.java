@@ -279,15 +279,29 @@ public final class TombstoneRangeCache {
     public void beforeWrite(List<EntryLog.Versioned> writes, boolean loads, CommitTimestamp last) {
         if (cut(writes, loads, last)) {
             storing.lock();
-            try {
-                var batch = new Batch();
-                batch.delete(StorageFormat.STRETCHES);
-                storage.write(batch);
-                nothingIsStored();
+            try { deleteStored();
             } finally {
                 storing.unlock();
             }
         }
+    }
+
+    /** Forgets all ranges, whose bounds can be erased keys. */
+    public void clear() {
+        storing.lock();
+        try {
+            var _ = cut(List.of(), true, CommitTimestamp.ZERO);
+            deleteStored();
+        } finally {
+            storing.unlock();
+        }
+    }
+
+    private void deleteStored() {
+        var batch = new Batch();
+        batch.delete(StorageFormat.STRETCHES);
+        storage.write(batch);
+        nothingIsStored();
     }
 
     private void nothingIsStored() {
@@ -309,7 +323,7 @@ public final class TombstoneRangeCache {
             if (loads) {
                 tombstoneRanges.clear();
                 watches.clear();
-                puts.forget(last);
+                puts.forget(newest);
                 changed = true;
                 return inDoubt || !stored.isEmpty();
             }

@@ -37,7 +37,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final BulkLoadRegistry bulkLoadRegistry;
     private final @Nullable TombstoneRangeCache tombstoneRanges;
     private final CommitTimestamp commitTimestamp;
-    private final Runnable release;
+    private final KeyRange keys;
+private final Runnable release;
     private final GroupBarrier barrier;
     private Storage.@Nullable Cursor cursor;
     private int cursorVersion;
@@ -52,15 +53,15 @@ public final class VersionedReader implements Reader, AutoCloseable {
             Source source,
             BulkLoadRegistry bulkLoadRegistry,
             @Nullable TombstoneRangeCache tombstoneRanges,
-            CommitTimestamp commitTimestamp,
-            Runnable release) {
+            RangeAt read, Runnable release) {
         this.storage = source.storage();
         this.cursors = source.cursors();
         this.recent = source.recent();
         this.allowance = source.allowance();
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.tombstoneRanges = tombstoneRanges;
-        this.commitTimestamp = commitTimestamp;
+        this.commitTimestamp = read.at();
+this.keys = read.keys();
         this.release = release;
         this.barrier = source.barrier();
     }
@@ -110,6 +111,17 @@ public final class VersionedReader implements Reader, AutoCloseable {
         cursorVersion = version;
     }
 
+    private int await(KeyRange range) {
+        if (!keys.contains(range) && !range.isEmpty()) {
+            throw outside(range);
+        }
+        return barrier.await(range);
+    }
+
+    private IllegalArgumentException outside(Object read) {
+        return new IllegalArgumentException("%s is outside of the snapshot of %s".formatted(read, keys));
+    }
+
     private boolean isOnEntry(Storage.Cursor at) {
         if (at.valid()) {
             spend(STEP);
@@ -137,7 +149,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public Optional<Entry> get(Key key) {
         checkOpen();
-        require(barrier.await(key));
+        if (!keys.contains(key)) { throw outside(key); }
+require(barrier.await(key));
         return find(key);
     }
 
@@ -199,7 +212,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     public List<Entry> scan(KeyRange range, int limit, Direction direction) {
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         if (limit > 0 && !range.isEmpty()) {
-            require(barrier.await(range));
+            require(await(range));
             try (var tombstoneRun =
                     new TombstoneRunDetector(tombstoneRanges, direction, commitTimestamp)) {
                 switch (direction) {
@@ -218,7 +231,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
         if (range.isEmpty()) {
             return new Slice(List.of(), true);
         }
-        require(barrier.await(range));
+        require(await(range));
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         try (var tombstoneRun =
                 new TombstoneRunDetector(tombstoneRanges, Direction.ASCENDING, commitTimestamp)) {
@@ -229,7 +242,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public EntryBatches blocks(KeyRange range, int bytes) {
         checkOpen();
-        var _ = barrier.await(range);
+        var _ = await(range);
         return new BatchScan(
                 storage.sequentialCursor(), bulkLoadRegistry, commitTimestamp, range, bytes);
     }

@@ -47,7 +47,7 @@ final class GarbageCollectorTest {
 
     private static void protect(Store store, Key name, CommitTimestamp at) {
         store.transact(tx -> {
-            tx.protect(name, at);
+            tx.protect(name, KeyRange.ALL, at);
             return true;
         });
     }

@@ -21,7 +21,7 @@ class HorizonTest {
 
         horizon.unpin(moment);
 
-        assertThat(horizon.pinned()).containsExactly(moment);
+        assertThat(horizon.pinned()).extracting(RangeAt::at).containsExactly(moment);
         horizon.unpin(moment);
         assertThat(horizon.pinned()).isEmpty();
     }
@@ -51,10 +51,10 @@ class HorizonTest {
                 });
 
         while (!readers.isDone()) {
-            assertThat(horizon.pinned()).contains(stays);
+            assertThat(horizon.pinned()).extracting(RangeAt::at).contains(stays);
         }
 
         readers.get();
-        assertThat(horizon.pinned()).containsExactly(stays);
+        assertThat(horizon.pinned()).extracting(RangeAt::at).containsExactly(stays);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation.fleet;
 
+import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -231,8 +232,8 @@ final class RemoteStore implements Store {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
-        return call(server -> server.store().snapshot(at));
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
+        return call(server -> server.store().snapshot(keys, at));
     }
 
     @Override
@@ -270,11 +271,12 @@ final class RemoteStore implements Store {
     }
 
     @Override
-    public long bytes() {
-        throw near();
-    }
+    public long bytes() { throw near(); }
 
     @Override
+    public Versions versions() { throw near(); }
+
+@Override
     public boolean hasRoom() {
         throw near();
     }

@@ -84,7 +84,10 @@ final class QueryWorkload implements Workload {
                                             Accounts.SCHEMA,
                                             "bank.pg",
                                             "founder"));
-            var rows = new ArrayList<Row>();
+            store.transact(tx -> {
+ Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(OPTIONS.retention()));
+ return graph; });
+var rows = new ArrayList<Row>();
             for (long number = 0; number < Accounts.COUNT; number++) {
                 rows.add(Accounts.account(number, Accounts.EACH));
             }

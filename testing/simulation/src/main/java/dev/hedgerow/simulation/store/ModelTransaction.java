@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation.store;
 
+import dev.hedgerow.store.Store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.store.BulkLoad;
@@ -60,7 +61,7 @@ final class ModelTransaction implements Transaction {
     }
 
     @Override
-    public Reader asOf(CommitTimestamp at) {
+    public Reader asOf(KeyRange keys, CommitTimestamp at) {
         return model.at(at);
     }
 
@@ -136,13 +137,19 @@ final class ModelTransaction implements Transaction {
     public void addWriteConflict(Key key) {}
 
     @Override
-    public void protect(Key name, CommitTimestamp at) {}
+    public void protect(Key name, KeyRange keys, CommitTimestamp at) {}
 
     @Override
     public void unprotect(Key name) {}
 
     @Override
     public void unprotect(KeyRange names) {}
+
+    @Override
+    public void erase(Key key, CommitTimestamp upTo) { throw new UnsupportedOperationException("the history of the model is immutable"); }
+
+    @Override
+    public void rewrite(Store.Version next) { throw new UnsupportedOperationException("the history of the model is immutable"); }
 
     @Override
     public void publish(BulkLoad load) {

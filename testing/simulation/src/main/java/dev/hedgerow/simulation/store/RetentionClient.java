@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation.store;
 
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -49,7 +50,7 @@ final class RetentionClient {
     }
 
     private void protect(Store store, int name, CommitTimestamp at) {
-        change(store, name, tx -> tx.protect(TestKeys.DATA.key("protected", name), at));
+        change(store, name, tx -> tx.protect(TestKeys.DATA.key("protected", name), KeyRange.ALL, at));
         kept.put(name, at);
     }
 

@@ -1,0 +1,135 @@
+package dev.hedgerow.store.version;
+
+import java.util.ArrayDeque;
+import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.kernel.CommitTimestamp;
+import java.util.Deque;
+import java.util.Iterator;
+import dev.hedgerow.store.KeyRange;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.disk.Storage;
+import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.Store;
+/** Reads the stored versions of a range on this node, whether a snapshot can see them or not. */
+public final class VersionScan {
+    private static final byte[] NO_ROOM = {};
+    private static final int PAGE_VERSIONS = 4_096;
+private static final int PAGE_BYTES = 1 << 20;
+
+    private final Storage storage;
+    private final BulkLoadRegistry loads;
+
+    public VersionScan(Storage storage, BulkLoadRegistry loads) {
+        this.storage = storage;
+        this.loads = loads;
+    }
+
+    /** See {@link Store.Versions#usage}. */
+    public Store.Usage usage(KeyRange keys) {
+        long state = 0;
+        long history = 0;
+        long versions = 0;
+        byte[] previous = null;
+        try (var at = storage.sequentialCursor()) {
+            for (seek(at, keys); isInside(at, keys); at.next()) {
+                byte[] here = at.key();
+                byte kind = at.valueHead();
+                if (++versions % PAGE_VERSIONS == 0) {
+                    Reader.yieldBetweenPages();
+                }
+                if (!isCommitted(at, loads, CommitTimestamp.MAX)) {
+                    continue;
+                }
+                long bytes = here.length + at.value(NO_ROOM, 0);
+                boolean isNewest = previous == null || !StorageFormat.sameKey(here, previous);
+                if (isNewest && !StorageFormat.isDeleted(kind)) {
+                    state += bytes;
+                } else {
+                    history += bytes;
+                }
+                previous = here;
+            }
+        }
+        return new Store.Usage(state, history);
+    }
+
+    /** See {@link Store.Versions#scan}. */
+    public Iterable<Store.Version> scan(KeyRange keys, CommitTimestamp upTo) {
+        return () -> new Pages(keys, upTo);
+    }
+
+    /** Whether the version at the cursor is visible from the timestamp on, or earlier. */
+    static boolean isCommitted(Storage.Cursor at, BulkLoadRegistry loads, CommitTimestamp upTo) {
+        CommitTimestamp own = StorageFormat.stamp(at.key());
+        CommitTimestamp commit = StorageFormat.isLoaded(at.valueHead()) ? loads.visibleFrom(own) : own;
+        return commit != null && !commit.isAfter(upTo);
+    }
+
+    /** Each page has its own cursor, so that a slow caller holds no files. */
+    private final class Pages implements Iterator<Store.Version> {
+        private final KeyRange keys;
+        private final CommitTimestamp upTo;
+        private final Deque<Store.Version> page = new ArrayDeque<>();
+        private byte @Nullable [] position;
+        private boolean isLast;
+
+        Pages(KeyRange keys, CommitTimestamp upTo) {
+            this.keys = keys;
+            this.upTo = upTo;
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (page.isEmpty() && !isLast) {
+                read();
+            }
+            return !page.isEmpty();
+        }
+
+        @Override
+        public Store.Version next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            return page.removeFirst();
+        }
+
+        private void read() {
+            try (var at = storage.sequentialCursor()) {
+                if (position == null) {
+                    seek(at, keys);
+                } else {
+                    Reader.yieldBetweenPages();
+                    at.seek(position);
+                }
+                long bytes = 0;
+                for (int i = 0; i < PAGE_VERSIONS && bytes < PAGE_BYTES && isInside(at, keys); i++) {
+                    if (isCommitted(at, loads, upTo)) {
+                        byte[] stored = at.value();
+                        bytes += stored.length;
+                        page.add(new Store.Version(StorageFormat.key(at.key()), StorageFormat.stamp(at.key()),
+                                StorageFormat.isDeleted(stored) ? Optional.empty() : Optional.of(StorageFormat.payload(stored))));
+                    }
+                    at.next();
+                }
+                isLast = !isInside(at, keys);
+                position = isLast ? null : at.key();
+            }
+        }
+    }
+
+    private static void seek(Storage.Cursor at, KeyRange keys) {
+        at.seek(StorageFormat.beforeVersions(keys.from().bytes()));
+        // the versions of a key follow its successor
+        while (isInside(at, keys) && StorageFormat.compareKey(at.key(), keys.from()) < 0) {
+            at.seek(StorageFormat.afterVersions(at.key()));
+        }
+    }
+
+    private static boolean isInside(Storage.Cursor at, KeyRange keys) {
+        return at.valid() && StorageFormat.isData(at.key()) && StorageFormat.compareKey(at.key(), keys.to()) < 0;
+    }
+}
