@@ -5,6 +5,7 @@ import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -44,6 +45,26 @@ public final class Releases {
         this.versions = versions;
         this.locks = locks;
         this.clock = clock;
+    }
+
+    /** The releases of a graph and their protections, for its dump. */
+    public static List<Graphs.Attachment> attachments() {
+        return List.of(
+                new Graphs.Attachment(
+                        "release",
+                        QueryKeys::releasePrefix,
+                        row -> {
+                            var _ =
+                                    row.record(fields ->
+                                            new Stored(fields, row.key().tuple().string(2)));
+                        }),
+                new Graphs.Attachment(
+                        "kept",
+                        QueryKeys::keptPrefix,
+                        _ -> {
+                            throw new IllegalArgumentException(
+                                    "a row among the names of protections");
+                        }));
     }
 
     /** The release of a branch; empty when readers see the newest commit. */
@@ -245,15 +266,16 @@ public final class Releases {
         // a rollback swaps both
         Key moving = QueryKeys.kept(graph, name, "moving");
         CommitTimestamp released = release.version().view().timestamp();
-        tx.protect(moving, released);
+        tx.protect(moving, open.keys(), released);
         release.previous()
                 .ifPresentOrElse(
                         previous ->
                                 tx.protect(
                                         QueryKeys.kept(graph, name, "previous"),
+                                        open.keys(),
                                         previous.view().timestamp()),
                         () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
-        tx.protect(QueryKeys.kept(graph, name, "release"), released);
+        tx.protect(QueryKeys.kept(graph, name, "release"), open.keys(), released);
         tx.unprotect(moving);
         return release;
     }

@@ -10,6 +10,7 @@ import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,7 @@ class ReleasesTest {
 
     @Test
     void P3_releaseSurvivesARestartAndTheRetention() {
+        retainAWeek();
         CommitTimestamp first = fixture.mark(MAIN, 1);
         fixture.promote(MAIN, Optional.empty());
         fixture.mark(MAIN, 2);
@@ -93,6 +95,7 @@ class ReleasesTest {
 
     @Test
     void graphWithoutWritesForLongerThanTheRetentionCanBeReleasedAndReadByItsCommit() {
+        retainAWeek();
         CommitTimestamp commit = fixture.mark(MAIN, 1);
         for (int day = 0; day < 20; day++) {
             fixture.clock.advance(Duration.ofDays(1));
@@ -159,5 +162,14 @@ class ReleasesTest {
 
         assertThat(fixture.ask(new ViewAddress.Head("dev")).rows()).hasSize(2);
         assertThat(fixture.queries.releases().find(fixture.graph, "dev")).isEmpty();
+    }
+
+    private void retainAWeek() {
+        fixture.store.transact(tx -> {
+            Store.Scope.find(tx, fixture.graph.keys())
+                    .orElseThrow()
+                    .retain(tx, Optional.of(Duration.ofDays(7)));
+            return true;
+        });
     }
 }

@@ -1,15 +1,18 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.archive.DumpWriter;
+import dev.hedgerow.graph.archive.StagedDump;
+import dev.hedgerow.graph.archive.StagedFork;
+import dev.hedgerow.graph.archive.StagedGraph;
+import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.RangeCleaner;
-import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -28,8 +31,11 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -78,44 +84,100 @@ public final class Graphs {
     }
 
     private GraphId create(Transaction tx, CreateGraph request, Schema schema) {
-        var nameKey = GraphKeys.name(request.tenant(), request.name());
-        if (tx.get(nameKey).isPresent()) {
-            throw HedgerowException.of(
-                    Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
-                            .formatted(request.tenant(), request.name()));
-        }
-        count(tx, request.tenant(), request.actor(), 1);
         GraphId id = ids.graph();
-        tx.put(nameKey, Tuple.of(id.value()));
-        tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                GraphKeys.graph(id),
-                Tuple.of(
-                        request.tenant(),
-                        request.name(),
-                        request.actor(),
-                        Tuple.COMMIT_STAMP,
-                        null));
-        SchemaVersions.write(tx, id, schema);
-        var main =
-                new BranchRecord(
-                        Branch.MAIN,
-                        BranchRecord.MAIN,
-                        schema.version(),
-                        request.actor(),
-                        CommitTimestamp.ZERO,
-                        List.of(),
-                        Branch.Rules.NONE);
-        tx.putVersionstamped(
-                GraphKeys.GRAPH, GraphKeys.branchTuple(id, Branch.MAIN), main.value(true));
+        register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
+        Branches.createMain(tx, id, schema, request.actor());
         var head =
                 new CommitCodec.Head(
                         request.actor(), "create graph", Optional.empty(), schema.version());
-        var space = new BranchKeys(id, BranchRecord.MAIN);
-        new RowMapper(schema).all().forEach(type -> IndexBackfill.begin(tx, space, type));
-        CommitCodec.write(tx, space, head, Counts.NONE, List.of());
+        CommitCodec.write(tx, new BranchKeys(id, BranchRecord.MAIN), head, Counts.NONE, List.of());
         return id;
+    }
+
+    /**
+     * @param created the first commit of main; empty for that of the transaction
+     */
+    private void register(
+            Transaction tx,
+            GraphId id,
+            String tenant,
+            String name,
+            String actor,
+            Optional<CommitTimestamp> created) {
+        requireFree(tx, tenant, name);
+        count(tx, tenant, actor, 1);
+        tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
+        if (created.isPresent()) {
+            tx.put(graphKey(id), Tuple.of(tenant, name, actor, created.get(), null));
+        } else {
+            tx.putVersionstamped(
+                    GraphKeys.GRAPH,
+                    GraphKeys.graph(id),
+                    Tuple.of(tenant, name, actor, Tuple.COMMIT_STAMP, null));
+        }
+    }
+
+    /** Fails unless a new graph can have the name: INVALID_REQUEST, ALREADY_EXISTS. */
+    public void requireFree(Reader reader, String tenant, String name) {
+        if (reader.get(GraphKeys.name(tenant, BranchName.checked("graph", name))).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "The tenant %s has a graph '%s' already: choose another name"
+                            .formatted(tenant, name));
+        }
+    }
+
+    /**
+     * Rows of another layer that belong to a graph, and to its dump.
+     *
+     * @param prefix of their keys, and of the names of their protections; it contains the id
+     * @param check throws for an invalid row
+     */
+    public record Attachment(String name, Function<GraphId, Key> prefix, Consumer<Entry> check) {}
+
+    /**
+     * The rows of a new graph before {@link #publish}. Closing deletes them unless they were
+     * published.
+     */
+    public interface Staged extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Writes a graph with its branches, tags and retained history as lines of JSON, without their
+     * line ends.
+     */
+    public void dump(Graph graph, List<Attachment> attachments, Consumer<byte[]> lines) {
+        DumpWriter.write(context(graph.id()), graph.entry().name(), attachments, lines);
+    }
+
+    /**
+     * Reads a {@link #dump} as a graph with a new id and the same commit ids.
+     *
+     * @throws HedgerowException INVALID_REQUEST with the position, if it is damaged, cut, or from
+     *     the future
+     */
+    public Staged stageDump(InputStream dump, List<Attachment> attachments) {
+        return StagedDump.of(context(ids.graph()), dump, attachments);
+    }
+
+    /** Copies the schema and the rows of a view as the first commit of a new graph. */
+    public Staged stageFork(Graph source, ViewAddress at, MergeRequest.Progress progress) {
+        return StagedFork.of(
+                context(ids.graph()), context(source.id()), source.entry().name(), at, progress);
+    }
+
+    /** Makes staged rows a graph of the catalog; fails like {@link #requireFree}. */
+    public GraphId publish(
+            Transaction tx, Staged staged, String tenant, String name, String actor) {
+        var graph = (StagedGraph) staged;
+        register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor));
+        return graph.id();
+    }
+
+    private GraphContext context(GraphId id) {
+        return new GraphContext(id, store, environment, schemas, loads);
     }
 
     /**
@@ -128,7 +190,7 @@ public final class Graphs {
     }
 
     private Graph open(GraphId id, CatalogEntry entry) {
-        return new Graph(new GraphContext(id, store, environment, schemas, loads), entry);
+        return new Graph(context(id), entry);
     }
 
     /** The catalog entry of the graph; fails like {@link #open}. */
@@ -239,12 +301,7 @@ public final class Graphs {
         if (entry.name().equals(name)) {
             return entry;
         }
-        if (tx.get(GraphKeys.name(entry.tenant(), name)).isPresent()) {
-            throw HedgerowException.of(
-                    Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
-                            .formatted(entry.tenant(), name));
-        }
+        requireFree(tx, entry.tenant(), name);
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(id.value()));
         var renamed = new CatalogEntry(id, entry.tenant(), name, entry.created(), entry.actor());
@@ -286,6 +343,10 @@ public final class Graphs {
             }
         }
         RangeCleaner.all(store, GraphKeys.all(id));
+        store.transact(tx -> {
+            Store.Scope.find(tx, GraphKeys.all(id)).ifPresent(scope -> scope.remove(tx));
+            return id;
+        });
     }
 
     private static Key graphKey(GraphId id) {

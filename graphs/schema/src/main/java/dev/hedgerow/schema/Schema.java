@@ -210,4 +210,9 @@ public final class Schema {
     public String toString() {
         return Schemas.print(this);
     }
+
+    /** The same types with the same numbers, as version 1 of another graph. */
+    public Schema asFirstVersion() {
+        return new Schema(1, nextNumber(), interfaces(), nodes(), edges());
+    }
 }

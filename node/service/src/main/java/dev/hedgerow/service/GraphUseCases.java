@@ -5,11 +5,15 @@ import dev.hedgerow.fleet.Owner;
 import dev.hedgerow.fleet.PlacementState;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -27,16 +31,22 @@ import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
+import java.io.InputStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Creates, lists, renames and deletes graphs. */
 public final class GraphUseCases {
@@ -89,21 +99,134 @@ public final class GraphUseCases {
             Principal principal, String name, String schema, String source, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
         var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
-        var owner = new Owner(principal.tenant(), principal.actor());
-        IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
+        return summary(
+                create(
                         principal,
                         key,
                         "create graph %s\n%s".formatted(name, schema),
+                        tx -> serviceDependencies.graphs().create(tx, request)));
+    }
+
+    /** Registers a graph within the quota, with its placement. */
+    private Graph create(
+            Principal principal,
+            Optional<String> key,
+            String act,
+            Function<Transaction, GraphId> register) {
+        var owner = new Owner(principal.tenant(), principal.actor());
+        var result =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        act,
                         tx -> {
                             checkQuota(tx, principal);
-                            GraphId id = serviceDependencies.graphs().create(tx, request);
-                            var place = AllocateRequest.of(owner, id, Tier.STANDARD);
-                            var _ = serviceDependencies.fleet().allocate(tx, place);
+                            GraphId id = register.apply(tx);
+                            var _ =
+                                    serviceDependencies
+                                            .fleet()
+                                            .allocate(
+                                                    tx,
+                                                    AllocateRequest.of(owner, id, Tier.STANDARD));
                             activate(tx, id);
                             return id.value();
                         });
-        return summary(serviceDependencies.graphs().open(new GraphId(idempotentResult.text())));
+        return serviceDependencies.graphs().open(new GraphId(result.text()));
+    }
+
+    /**
+     * The same for staged rows. What would refuse them at the end is checked before they are
+     * written.
+     */
+    private Graph create(
+            Principal principal,
+            String name,
+            Optional<String> key,
+            String act,
+            Supplier<Graphs.Staged> stage) {
+        Graphs graphs = serviceDependencies.graphs();
+        Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
+        if (earlier.isPresent()) {
+            return graphs.open(new GraphId(earlier.get()));
+        }
+        serviceDependencies
+                .store()
+                .transact(tx -> {
+                    graphs.requireFree(tx, principal.tenant(), name);
+                    checkQuota(tx, principal);
+                    return name;
+                });
+        try (Graphs.Staged staged = serviceDependencies.charged(principal, stage)) {
+            return create(
+                    principal,
+                    key,
+                    act,
+                    tx -> graphs.publish(tx, staged, principal.tenant(), name, principal.actor()));
+        }
+    }
+
+    /** A request to copy a view of a graph as a new graph. */
+    public record Fork(String graph, ViewAddress at, String name, Optional<String> key) {}
+
+    /**
+     * Creates an independent graph with the schema and the rows that readers of a view see.
+     *
+     * @param progress an exception from it ends the fork, and there is no new graph
+     */
+    public RowUseCases.NamedResult fork(
+            Principal principal, Fork fork, MergeRequest.Progress progress) {
+        authorizer.checkTenant(principal, AccessLevel.WRITE, "fork a graph");
+        Graph source = authorizer.graph(principal, AccessLevel.READ, "fork a graph", fork.graph());
+        Graph made =
+                create(
+                        principal,
+                        fork.name(),
+                        fork.key(),
+                        "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()),
+                        () ->
+                                serviceDependencies
+                                        .queries()
+                                        .releases()
+                                        .read(
+                                                source,
+                                                fork.at(),
+                                                at ->
+                                                        serviceDependencies
+                                                                .graphs()
+                                                                .stageFork(source, at, progress)));
+        Commit first =
+                made.log(Branch.MAIN, Optional.of(made.entry().created().next()), 1).getFirst();
+        return new RowUseCases.NamedResult(
+                made.entry().name(),
+                Branch.MAIN,
+                new WriteOutcome.Committed(first.id(), first.counts(), false));
+    }
+
+    /** Authorizes a dump. The result writes it to a consumer of lines. */
+    public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
+        return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
+    }
+
+    /**
+     * Creates a graph from a dump. Its commits name any actors and times, so this needs the right
+     * to administer.
+     */
+    public Summary loadDump(
+            Principal principal, String name, InputStream dump, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "load a dump");
+        return summary(
+                create(
+                        principal,
+                        name,
+                        key,
+                        "load dump " + name,
+                        () -> serviceDependencies.graphs().stageDump(dump, attachments())));
+    }
+
+    private static List<Graphs.Attachment> attachments() {
+        return Stream.concat(ReviewStore.attachments().stream(), Releases.attachments().stream())
+                .toList();
     }
 
     /** Activates the placement at once, because the content of a graph is in the store. */

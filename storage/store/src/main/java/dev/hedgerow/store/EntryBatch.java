@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.log.StorageFormat;
 import java.util.Arrays;
 import java.util.List;
@@ -114,6 +115,12 @@ public final class EntryBatch {
         }
         end = keyEnd + length;
         return bytes[keyEnd];
+    }
+
+    /** Removes the load from the end of an imported value that was copied, and returns it. */
+    public CommitTimestamp removeLoad() {
+        end -= Long.BYTES;
+        return StorageFormat.importedBy(bytes, end + Long.BYTES);
     }
 
     public void keep() {

@@ -25,8 +25,9 @@
  * was open, never on a wall clock. Before the horizon, a timestamp can be read while a snapshot of
  * it is open or a protection names it ({@link Transaction#protect}). A layer writes the protection
  * in the transaction that begins to need the timestamp, for example for a fork, and deletes it when
- * the need ends. Other reads fail with HISTORY_GONE. {@code GarbageCollector} scans all keys in
- * small steps and removes the versions that no snapshot can read.
+ * the need ends. Other reads fail with HISTORY_GONE. A {@link Store.Scope} has its own retention
+ * and horizon, and protections and past snapshots name their key range. {@code GarbageCollector}
+ * scans all keys in small steps and removes the versions that no snapshot can read.
  *
  * <p>If the disk is almost full, writes are rejected while there is still space for acknowledged
  * ones. If the log itself reaches the end of the disk, its last entry is in doubt until there is
@@ -36,7 +37,7 @@
  * <p>A {@link Backup} is a directory with a copy of all files and a manifest with their checksums,
  * which is written last. {@link Backups} verifies and restores it.
  *
- * <p>Stored format 5. The file {@code FORMAT} in the directory names it:
+ * <p>Stored format 6. The file {@code FORMAT} in the directory names it:
  *
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry
@@ -50,6 +51,7 @@
  * 00 'group/N/intent/' [key of the record]            a prepared transaction   until it is resolved
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  01 value, or 00 for a deletion
  * 01 [4 B subspace][tuple] 00 01 [8 B ~load's stamp]  02 value, or 03 for a deletion, of a load
+ * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  05 value, or 06, then [8 B load's stamp]: imported
  * </pre>
  *
  * <p>Tombstone ranges can be missing. They are deleted before a put into one of them; {@code
@@ -59,9 +61,10 @@
  * ends a tuple: the versions of a key are adjacent, newest first, before the versions of any longer
  * key. Subspaces of the store: 1 has idempotency tokens, {@code (home, token) → (timestamp, result,
  * created)}. 2 has loads, {@code (timestamp of the begin) → (timestamp of the publication or null,
- * from, to, from, to …)}. 3 has the horizon, {@code (oldest) → (timestamp)}, and the timestamps
- * that it will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections,
- * {@code (name, key) → (timestamp)} and {@code (moment, timestamp, key) → ()}. 5 has {@code
+ * from, to, from, to …)}. 3 has scopes, {@code (scope, from) → (to, retention in ms or null,
+ * horizon)}, the horizon of other keys, {@code (oldest) → (timestamp)}, and the timestamps that it
+ * will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections, {@code
+ * (name, key) → (timestamp)} and {@code (moment, timestamp, key) → (from, to)}. 5 has {@code
  * (catalog) → (end, group, generation, …)}, {@code (group, number) → first voters} and {@code
  * (timestamp bound) → (timestamp)}. 6 has transaction records, {@code (group, read timestamp,
  * random, random) → nothing}.

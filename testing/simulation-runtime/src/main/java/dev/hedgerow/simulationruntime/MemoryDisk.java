@@ -7,6 +7,7 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +89,14 @@ public final class MemoryDisk extends DiskFaults {
     /** Sets whether non-blocking reads find nothing in memory. */
     public void cold(boolean isCold) {
         cold = isCold;
+    }
+
+    /** Whether a key or value contains the text, now or after a crash. */
+    public boolean contains(String text) {
+        return Stream.of(live, durable)
+                .flatMap(rows -> rows.entrySet().stream())
+                .flatMap(row -> Stream.of(row.getKey(), row.getValue()))
+                .anyMatch(bytes -> new String(bytes, StandardCharsets.UTF_8).contains(text));
     }
 
     /** The number of steps that cursors have made. */
@@ -271,6 +282,27 @@ public final class MemoryDisk extends DiskFaults {
         }
 
         @Override
+        public void flush() {
+            writing.lock();
+            try {
+                check();
+                sync();
+            } finally {
+                writing.unlock();
+            }
+        }
+
+        @Override
+        public void compact(byte[] from, byte[] to) {
+            flush();
+        }
+
+        @Override
+        public BooleanSupplier dropObsoleteFiles() {
+            return () -> true;
+        }
+
+        @Override
         public void checkpoint(Path folder) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "A simulated disk cannot be copied to " + folder);
@@ -279,6 +311,11 @@ public final class MemoryDisk extends DiskFaults {
         @Override
         public long bytes() {
             return bytes(live);
+        }
+
+        @Override
+        public long bytes(byte[] from, byte[] to) {
+            return bytes(live.subMap(from, to));
         }
 
         @Override

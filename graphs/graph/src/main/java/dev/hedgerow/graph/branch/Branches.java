@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.merge.MergeBase;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
@@ -10,13 +11,18 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -29,6 +35,28 @@ public final class Branches {
 
     public Branches(GraphContext graphContext) {
         this.graphContext = graphContext;
+    }
+
+    /**
+     * Writes the scope, the first schema and the branch main of a new graph. The caller writes its
+     * first commit.
+     */
+    public static void createMain(Transaction tx, GraphId graph, Schema schema, String actor) {
+        Store.Scope.create(tx, GraphKeys.all(graph));
+        SchemaVersions.write(tx, graph, schema);
+        var main =
+                new BranchRecord(
+                        Branch.MAIN,
+                        BranchRecord.MAIN,
+                        schema.version(),
+                        actor,
+                        CommitTimestamp.ZERO,
+                        List.of(),
+                        Branch.Rules.NONE);
+        tx.putVersionstamped(
+                GraphKeys.GRAPH, GraphKeys.branchTuple(graph, Branch.MAIN), main.value(true));
+        var space = new BranchKeys(graph, BranchRecord.MAIN);
+        new RowMapper(schema).all().forEach(type -> IndexBackfill.begin(tx, space, type));
     }
 
     public Branch create(CreateBranch request, Branch.Quota quota) {

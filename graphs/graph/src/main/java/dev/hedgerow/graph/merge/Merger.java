@@ -198,8 +198,9 @@ public final class Merger {
             }
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
             CommitTimestamp at = ResolvedView.resolve(tx, context, address).at();
-            Reader then = tx.asOf(at);
-            var rows = BranchOverlay.of(context.id(), now, then, tx::asOf);
+            Reader then = tx.asOf(context.keys(), at);
+            var rows =
+                    BranchOverlay.of(context.id(), now, then, BranchOverlay.past(context.id(), tx));
             return new Target(rows.recordOf(context.id(), now), rows, at);
         }
     }
@@ -228,7 +229,12 @@ public final class Merger {
                     MergeSource.of(
                             graphContext,
                             request,
-                            new MergeSource.Target(into, ours, tx, tx.asOf(tx.stamp()), tx::asOf));
+                            new MergeSource.Target(
+                                    into,
+                                    ours,
+                                    tx,
+                                    tx.asOf(graphContext.keys(), tx.stamp()),
+                                    BranchOverlay.past(graphContext.id(), tx)));
             rowMapper = source.schema().rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);

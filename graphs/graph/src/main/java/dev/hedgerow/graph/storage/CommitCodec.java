@@ -175,7 +175,8 @@ public final class CommitCodec {
         }
     }
 
-    private static List<byte[]> chunks(List<ChangedKey> changed) {
+    /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */
+    public static List<byte[]> chunks(List<ChangedKey> changed) {
         var chunks = new ArrayList<byte[]>();
         var groups = new ArrayList<Tuple>();
         var group = new ArrayList<@Nullable Object>();

@@ -50,6 +50,13 @@ public final class RowMapper {
                 .toList();
     }
 
+    /** The same with the system types. */
+    public List<TypeRowCodec> stored() {
+        return Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
+                .map(this::of)
+                .toList();
+    }
+
     public TypeRowCodec of(EntityType type) {
         return of(type.number());
     }

@@ -47,6 +47,13 @@ final class Requests {
         bodies.put("PUT /v1/graphs/{graph}/queries/{name}", Map.of("cypher", "RETURN 1"));
         bodies.put(graph + "/compare", Map.of("to", "agent/one"));
         bodies.put(graph + "/restore", Map.of("at", "2100-01-01", "on", "agent/one"));
+        bodies.put(graph + "/tags", Map.of("name", "agent/tagged"));
+        for (String pick :
+                List.of("/revert", "/revert/preview", "/cherry-pick", "/cherry-pick/preview")) {
+            bodies.put(graph + pick, Map.of("commit", "co_0000000000001", "on", "agent/one"));
+        }
+        bodies.put(graph + "/fork", Map.of("name", "forked"));
+        bodies.put("PUT /v1/graphs/{graph}/dump", "no dump\n");
         bodies.put(graph + "/find", Map.of("type", "Town"));
         bodies.put(graph + "/query", Map.of("cypher", "MATCH (t:Town) RETURN t"));
         bodies.put(graph + "/query/check", Map.of("cypher", "MATCH (t:Town) RETURN t"));

@@ -51,23 +51,34 @@ public final class ActiveBulkLoad implements BulkLoad {
     @Override
     public void put(Key key, byte[] value) {
         TransactionAttempt.checkSize(key.bytes().length, value.length);
-        add(key, StorageFormat.loaded(value));
+        add(key, begun, StorageFormat.loaded(value));
     }
 
     @Override
     public void delete(Key key) {
         TransactionAttempt.checkSize(key.bytes().length, 0);
-        add(key, StorageFormat.LOADED_DELETED);
+        add(key, begun, StorageFormat.LOADED_DELETED);
     }
 
-    private void add(Key key, byte[] stored) {
+    @Override
+    public void putVersion(Key key, CommitTimestamp at, Optional<byte[]> value) {
+        TransactionAttempt.checkSize(
+                key.bytes().length, value.map(bytes -> bytes.length).orElse(0));
+        if (!begun.isAfter(at)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "A version of %s is not in the past".formatted(at));
+        }
+        add(key, at, StorageFormat.imported(value, begun));
+    }
+
+    private void add(Key key, CommitTimestamp at, byte[] stored) {
         check(State.WRITING);
         int range = rangeOf(key);
         if (range < 0) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "%s is outside of what is loaded".formatted(key));
         }
-        rows.add(range, StorageFormat.versioned(key, begun), stored);
+        rows.add(range, StorageFormat.versioned(key, at), stored);
     }
 
     /** The number of the first range that contains the key, or -1. */

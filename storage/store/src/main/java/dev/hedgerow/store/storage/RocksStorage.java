@@ -9,26 +9,33 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -67,6 +74,7 @@ public final class RocksStorage implements Storage {
     private final ReadOptions passing = new ReadOptions().setFillCache(false);
     private final FolderLock lock;
     private final RocksDB rocks;
+    private final Path folder;
     private final Path staged;
     private final FileStore files;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
@@ -81,6 +89,7 @@ public final class RocksStorage implements Storage {
      * @param durability who repeats the newest writes after a crash
      */
     public RocksStorage(Path folder, long memoryBytes, Durability durability) {
+        this.folder = folder;
         writing =
                 durability == Durability.OWN_LOG
                         ? new WriteOptions().setSync(true)
@@ -95,7 +104,7 @@ public final class RocksStorage implements Storage {
                         .setFilterPolicy(new BloomFilter(10))
                         .setFormatVersion(5);
         options =
-                new Options()
+                ObsoleteFiles.options()
                         .setCreateIfMissing(true)
                         .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                         .setTableFormatConfig(table)
@@ -203,7 +212,7 @@ public final class RocksStorage implements Storage {
     private Cursor cursor(ReadOptions how) {
         begin();
         try {
-            return new RocksCursor(rocks.newIterator(how));
+            return new RocksCursor(this, rocks.newIterator(how));
         } catch (RuntimeException | Error e) {
             end();
             throw e;
@@ -313,6 +322,50 @@ public final class RocksStorage implements Storage {
     }
 
     @Override
+    public void flush() {
+        begin();
+        try (var how = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            rocks.flush(how);
+        } catch (RocksDBException e) {
+            throw failed(e, "written");
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public void compact(byte[] from, byte[] to) {
+        begin();
+        // tombstones contain their keys, and only the last level drops them
+        try (var how =
+                new CompactRangeOptions()
+                        .setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
+            rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, how);
+        } catch (RocksDBException e) {
+            throw failed(e, "compacted");
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public BooleanSupplier dropObsoleteFiles() {
+        return new ObsoleteFiles(this, folder)::areGone;
+    }
+
+    /** The names of the SST files of the current state. */
+    Set<String> liveTables() {
+        begin();
+        try {
+            return rocks.getLiveFilesMetaData().stream()
+                    .map(file -> Path.of(file.fileName()).getFileName().toString())
+                    .collect(Collectors.toSet());
+        } finally {
+            end();
+        }
+    }
+
+    @Override
     public void checkpoint(Path folder) {
         begin();
         try (var checkpoint = Checkpoint.create(rocks)) {
@@ -337,7 +390,21 @@ public final class RocksStorage implements Storage {
         }
     }
 
-    private HedgerowException failed(RocksDBException e, String what) {
+    @Override
+    public long bytes(byte[] from, byte[] to) {
+        begin();
+        try (var start = new Slice(from);
+                var limit = new Slice(to)) {
+            return rocks.getApproximateSizes(
+                            List.of(new Range(start, limit)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        } finally {
+            end();
+        }
+    }
+
+    HedgerowException failed(RocksDBException e, String what) {
         Failure failure = failure(e.getStatus());
         var failed =
                 HedgerowException.causedBy(
@@ -362,15 +429,11 @@ public final class RocksStorage implements Storage {
                 : Failure.INPUT_OUTPUT;
     }
 
-    private static boolean isIncomplete(@Nullable Status status) {
-        return status != null && status.getCode() == Status.Code.Incomplete;
-    }
-
     private void begin() {
         nativeAccessGuard.enter();
     }
 
-    private void end() {
+    void end() {
         nativeAccessGuard.leave();
     }
 
@@ -394,107 +457,6 @@ public final class RocksStorage implements Storage {
         cache.close();
         if (taken != null) {
             taken.close();
-        }
-    }
-
-    private final class RocksCursor implements Cursor {
-        private final RocksIterator iterator;
-        private boolean open = true;
-        private boolean missed;
-
-        /** Buffer for the first bytes of values, created on demand. */
-        private @Nullable ByteBuffer head;
-
-        /** The current key, decoded on demand. */
-        private byte @Nullable [] key;
-
-        RocksCursor(RocksIterator iterator) {
-            this.iterator = iterator;
-        }
-
-        @Override
-        public void seek(byte[] key) {
-            this.key = null;
-            iterator.seek(key);
-        }
-
-        @Override
-        public void seekBack(byte[] key) {
-            this.key = null;
-            iterator.seekForPrev(key);
-        }
-
-        @Override
-        public void next() {
-            this.key = null;
-            iterator.next();
-        }
-
-        @Override
-        public void previous() {
-            this.key = null;
-            iterator.prev();
-        }
-
-        @Override
-        public boolean valid() {
-            missed = false;
-            if (iterator.isValid()) {
-                return true;
-            }
-            try {
-                iterator.status();
-            } catch (RocksDBException e) {
-                missed = isIncomplete(e.getStatus());
-                if (!missed) {
-                    throw failed(e, "read");
-                }
-            }
-            return false;
-        }
-
-        @Override
-        public boolean missed() {
-            return missed;
-        }
-
-        @Override
-        public byte[] key() {
-            byte[] here = key == null ? iterator.key() : key;
-            key = here;
-            return here;
-        }
-
-        @Override
-        public byte[] value() {
-            return iterator.value();
-        }
-
-        @Override
-        public int key(byte[] into, int at) {
-            return iterator.key(into, at, into.length - at);
-        }
-
-        @Override
-        public int value(byte[] into, int at) {
-            return iterator.value(into, at, into.length - at);
-        }
-
-        @Override
-        public byte valueHead() {
-            ByteBuffer first = head == null ? ByteBuffer.allocateDirect(1) : head.clear();
-            head = first;
-            iterator.value(first);
-            return first.get(0);
-        }
-
-        @Override
-        public void close() {
-            if (open) {
-                open = false;
-                iterator.close();
-                end();
-            }
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -60,7 +61,7 @@ final class ModelTransaction implements Transaction {
     }
 
     @Override
-    public Reader asOf(CommitTimestamp at) {
+    public Reader asOf(KeyRange keys, CommitTimestamp at) {
         return model.at(at);
     }
 
@@ -136,13 +137,23 @@ final class ModelTransaction implements Transaction {
     public void addWriteConflict(Key key) {}
 
     @Override
-    public void protect(Key name, CommitTimestamp at) {}
+    public void protect(Key name, KeyRange keys, CommitTimestamp at) {}
 
     @Override
     public void unprotect(Key name) {}
 
     @Override
     public void unprotect(KeyRange names) {}
+
+    @Override
+    public void erase(Key key, CommitTimestamp upTo) {
+        throw new UnsupportedOperationException("the history of the model is immutable");
+    }
+
+    @Override
+    public void rewrite(Store.Version next) {
+        throw new UnsupportedOperationException("the history of the model is immutable");
+    }
 
     @Override
     public void publish(BulkLoad load) {

@@ -1,0 +1,107 @@
+package dev.hedgerow.graph.archive;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graphs.Attachment;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Writes all retained versions of a graph up to one timestamp, while writers continue. */
+public final class DumpWriter {
+    static final String GRAPH = "graph";
+    static final String ROW = "row";
+    static final String PROTECTION = "protection";
+    static final String SCOPE = "scope";
+
+    private DumpWriter() {}
+
+    /** See {@code Graphs.dump}. */
+    public static void write(
+            GraphContext context,
+            String name,
+            List<Attachment> attachments,
+            Consumer<byte[]> lines) {
+        Store store = context.store();
+        var pins = new ArrayList<Store.Snapshot>();
+        try (var now = store.snapshot()) {
+            store.catchUp();
+            Map<Key, CommitTimestamp> protections = scope(now, context).protections(now);
+            // a branch that is deleted meanwhile must not take its fork point out of the dump
+            new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));
+            var out = new DumpLines.Output(lines, name, now.stamp());
+            Key root = context.keys().from();
+            for (Store.Version version : store.versions().scan(context.keys(), now.stamp())) {
+                out.add(
+                        Tuple.of(
+                                GRAPH,
+                                suffix(version.key(), root),
+                                version.commit(),
+                                version.value().orElse(null)));
+            }
+            addProtections(out, GRAPH, root, protections);
+            for (Attachment attachment : attachments) {
+                Key prefix = attachment.prefix().apply(context.id());
+                for (Entry row : now.stream(KeyRange.below(prefix))) {
+                    out.add(
+                            Tuple.of(
+                                    ROW,
+                                    attachment.name(),
+                                    suffix(row.key(), prefix),
+                                    row.value()));
+                }
+                addProtections(out, attachment.name(), prefix, protections);
+            }
+            // garbage collection has continued, up to the horizon that the graph has now
+            try (var later = store.snapshot()) {
+                Store.Scope scope = scope(later, context);
+                out.add(
+                        Tuple.of(
+                                SCOPE,
+                                scope.retention().map(Duration::toMillis).orElse(null),
+                                scope.horizon().min(now.stamp())));
+            }
+            out.end();
+        } finally {
+            pins.forEach(Store.Snapshot::close);
+        }
+    }
+
+    private static Store.Scope scope(Reader reader, GraphContext context) {
+        return Store.Scope.find(reader, context.keys())
+                .filter(_ -> BranchRecord.find(reader, context.id(), Branch.MAIN).isPresent())
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.GRAPH_NOT_FOUND,
+                                "The graph %s was deleted during its dump"
+                                        .formatted(context.id())));
+    }
+
+    private static void addProtections(
+            DumpLines.Output out, String part, Key prefix, Map<Key, CommitTimestamp> protections) {
+        KeyRange names = KeyRange.below(prefix);
+        protections.forEach((name, at) -> {
+            if (names.contains(name)) {
+                out.add(Tuple.of(PROTECTION, part, suffix(name, prefix), at));
+            }
+        });
+    }
+
+    private static byte[] suffix(Key key, Key prefix) {
+        return Arrays.copyOfRange(key.bytes(), prefix.bytes().length, key.bytes().length);
+    }
+}

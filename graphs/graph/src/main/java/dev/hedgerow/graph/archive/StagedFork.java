@@ -1,0 +1,135 @@
+package dev.hedgerow.graph.archive;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The rows of one state as the first commit of a new graph. Types keep their numbers, so keys are
+ * copied. Values are encoded again, which leaves out those of dropped properties.
+ */
+public final class StagedFork extends StagedGraph {
+    private static final int ROWS_PER_REPORT = 10_000;
+
+    private final BranchKeys space;
+    private final RowMapper rows;
+    private final String message;
+    private final Map<EntityType, Long> counts = new LinkedHashMap<>();
+    private final List<ChangedKey> changed = new ArrayList<>();
+    private long copied;
+    private int chunks;
+
+    private StagedFork(GraphContext context, BranchKeys space, Schema schema, String message) {
+        super(context, space.loaded());
+        this.space = space;
+        this.rows = new RowMapper(schema.asFirstVersion());
+        this.message = message;
+    }
+
+    /** See {@code Graphs.stageFork}. */
+    public static StagedFork of(
+            GraphContext context,
+            GraphContext source,
+            String name,
+            ViewAddress at,
+            MergeRequest.Progress progress) {
+        try (var open = BranchSnapshot.open(source, at)) {
+            RowMapper stored = source.rows(open.branch().schemaVersion());
+            var staged =
+                    new StagedFork(
+                            context,
+                            new BranchKeys(context.id(), BranchRecord.MAIN),
+                            stored.schema(),
+                            "fork %s@%s".formatted(name, open.layers().head()));
+            staged.fill(() -> {
+                stored.stored().forEach(type -> staged.copy(type, open.layers(), progress));
+                staged.flushChanges();
+            });
+            return staged;
+        }
+    }
+
+    private void copy(TypeRowCodec stored, BranchOverlay source, MergeRequest.Progress progress) {
+        EntityType type = stored.type();
+        TypeRowCodec codec = rows.of(type);
+        long before = copied;
+        for (Entry entry : source.scan(each -> each.rows(type))) {
+            Ref ref = GraphKeys.ref(type, entry.key());
+            Map<Integer, Object> values = stored.decode(entry.value());
+            load.put(space.row(ref), codec.encode(values));
+            if (ref instanceof EdgeRef edge) {
+                load.put(space.incoming(edge), BranchOverlay.PRESENT);
+            }
+            for (Constraint.Unique unique : codec.uniques()) {
+                codec.unique(unique, ref, values)
+                        .ifPresent(
+                                taken -> load.put(space.unique(type.number(), taken), ref.tuple()));
+            }
+            for (Constraint.Index index : codec.indexes()) {
+                codec.place(index, ref, values)
+                        .ifPresent(place ->
+                                load.put(space.index(type.number(), place), BranchOverlay.PRESENT));
+            }
+            changed.add(new ChangedKey(Change.Kind.INSERTED, ref));
+            if (++copied % ROWS_PER_REPORT == 0) {
+                flushChanges();
+                progress.at(copied);
+            }
+        }
+        if (copied > before) {
+            counts.put(type, copied - before);
+        }
+    }
+
+    private void flushChanges() {
+        for (byte[] chunk : CommitCodec.chunks(changed)) {
+            load.put(space.chunk(load.begun(), chunks++), Tuple.of((Object) chunk));
+        }
+        changed.clear();
+    }
+
+    @Override
+    public Optional<CommitTimestamp> publish(Transaction tx, String actor) {
+        Branches.createMain(tx, context.id(), rows.schema(), actor);
+        tx.publish(load);
+        var inserted = new TreeMap<String, Counts.OfType>();
+        counts.forEach((type, count) -> {
+            tx.add(space.count(type.number()), count);
+            inserted.put(type.name(), new Counts.OfType(count, 0, 0));
+        });
+        CommitCodec.writeLoaded(
+                tx,
+                space,
+                new CommitCodec.Head(actor, message, Optional.empty(), rows.schema().version()),
+                new Counts(inserted),
+                load.begun());
+        return Optional.empty();
+    }
+}
