@@ -349,6 +349,15 @@ export interface CreateKey {
     validSeconds?: number;
 }
 
+/** A request to create a tag. */
+export interface CreateTag {
+    /** Unique among the tags and branches of the graph */
+    name: string;
+    /** A view. Default: `main`. */
+    at?: string;
+    message?: string;
+}
+
 /** A request to create a token. */
 export interface CreateToken {
     /** The actor of commits and operations */
@@ -388,6 +397,13 @@ export interface Decision {
     value?: Json;
     actor: string;
     at: string;
+}
+
+/** A deleted tag and the commit that it named. */
+export interface DeletedTag {
+    graph: string;
+    name: string;
+    commit: string;
 }
 
 /** One commit of a feed, with its changed rows. */
@@ -462,6 +478,14 @@ export interface FindRequest {
     limit?: number;
     /** `next` of the previous page */
     after?: Record<string, Json>;
+}
+
+/** A request to fork a graph. */
+export interface Fork {
+    /** Of the new graph */
+    name: string;
+    /** A view. Default: `main`. */
+    at?: string;
 }
 
 /** A page, in the order of the keys. */
@@ -905,6 +929,19 @@ export interface OperationPage {
     next?: string;
 }
 
+/** A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set. */
+export interface Pick {
+    commit: string;
+    /** The branch that gets the new commit. Default: `main`. */
+    on?: string;
+    resolutions?: Resolution[];
+    /** The default for conflicts without a resolution. `manual` refuses the request. */
+    policy?: "manual" | "ours" | "theirs";
+    /** The request is refused if the branch has another head */
+    ifHead?: string;
+    message?: string;
+}
+
 /** A pinned release. */
 export interface PinnedRelease {
     commit: string;
@@ -947,6 +984,17 @@ export interface PreviewMerge {
     ifFrom?: string;
     /** The preview is refused if `into` has another head */
     ifHead?: string;
+    /** The maximum number of listed conflicts */
+    limit?: number;
+    /** The `next` of the page of conflicts before */
+    after?: string;
+}
+
+/** A request to preview a revert or a cherry-pick. `limit` and `after` select conflicts. */
+export interface PreviewPick {
+    commit: string;
+    /** Default: `main` */
+    on?: string;
     /** The maximum number of listed conflicts */
     limit?: number;
     /** The `next` of the page of conflicts before */
@@ -1175,7 +1223,7 @@ export interface Resolution {
 
 /** A request to restore a branch. */
 export interface Restore {
-    /** A commit in the history of the branch, or a time */
+    /** A commit or tag in the history of the branch, or a time */
     at: string;
     /** The branch to restore. Default: `main`. */
     on?: string;
@@ -1459,6 +1507,23 @@ export interface Step {
     startedAt?: string;
     endedAt?: string;
     ms?: number;
+}
+
+/** A permanent name for a commit. It can be read wherever a branch can. */
+export interface Tag {
+    graph: string;
+    name: string;
+    commit: string;
+    createdAt: string;
+    actor: string;
+    message: string;
+}
+
+/** A page of tags. `next` is the position of the next page, empty on the last one. */
+export interface TagPage {
+    graph: string;
+    tags: Tag[];
+    next?: string;
 }
 
 /** An object on which the operation works. */

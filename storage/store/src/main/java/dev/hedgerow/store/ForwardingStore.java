@@ -1,6 +1,5 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store.Range;

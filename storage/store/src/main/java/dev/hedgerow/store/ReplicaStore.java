@@ -1,6 +1,5 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;

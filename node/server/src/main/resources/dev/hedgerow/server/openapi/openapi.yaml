@@ -1696,6 +1696,15 @@ components:
         actions: {type: array, items: {type: string}, maxItems: 100, description: "Actions of DynamoDB, or `read`, `write` and `admin`. Default: `read`. An empty list means none."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
       additionalProperties: false
+    CreateTag:
+      description: "A request to create a tag."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Unique among the tags and branches of the graph"}
+        at: {type: string, description: "A view. Default: `main`."}
+        message: {type: string, maxLength: 4096}
+      additionalProperties: false
     CreateToken:
       description: "A request to create a token."
       type: object
@@ -1733,6 +1742,14 @@ components:
         value: {description: "The value instead of a side"}
         actor: {type: string}
         at: {type: string, format: date-time}
+    DeletedTag:
+      description: "A deleted tag and the commit that it named."
+      type: object
+      required: [graph, name, commit]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        commit: {type: string}
     Delta:
       description: "One commit of a feed, with its changed rows."
       type: object
@@ -1797,6 +1814,14 @@ components:
         at: {type: string, description: "A view. Default: `main`."}
         limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
         after: {type: object, description: "`next` of the previous page"}
+      additionalProperties: false
+    Fork:
+      description: "A request to fork a graph."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
+        at: {type: string, description: "A view. Default: `main`."}
       additionalProperties: false
     Found:
       description: "A page, in the order of the keys."
@@ -2207,6 +2232,18 @@ components:
       properties:
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
         next: {type: string}
+    Pick:
+      description: "A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set."
+      type: object
+      required: [commit]
+      properties:
+        commit: {type: string}
+        "on": {type: string, description: "The branch that gets the new commit. Default: `main`."}
+        resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
+        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` refuses the request."}
+        ifHead: {type: string, description: "The request is refused if the branch has another head"}
+        message: {type: string, maxLength: 4096}
+      additionalProperties: false
     PinnedRelease:
       description: "A pinned release."
       type: object
@@ -2249,6 +2286,16 @@ components:
         into: {type: string, description: "Default: `main`"}
         ifFrom: {type: string, description: "The preview is refused if `from` has another head"}
         ifHead: {type: string, description: "The preview is refused if `into` has another head"}
+        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
+        after: {type: string, description: "The `next` of the page of conflicts before"}
+      additionalProperties: false
+    PreviewPick:
+      description: "A request to preview a revert or a cherry-pick. `limit` and `after` select conflicts."
+      type: object
+      required: [commit]
+      properties:
+        commit: {type: string}
+        "on": {type: string, description: "Default: `main`"}
         limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
         after: {type: string, description: "The `next` of the page of conflicts before"}
       additionalProperties: false
@@ -2453,7 +2500,7 @@ components:
       type: object
       required: [at]
       properties:
-        at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit in the history of the branch, or a time"}
+        at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit or tag in the history of the branch, or a time"}
         "on": {type: string, description: "The branch to restore. Default: `main`."}
         ifHead: {type: string, description: "The restore is refused if the branch has another head"}
         message: {type: string, maxLength: 4096}
@@ -2699,6 +2746,25 @@ components:
         startedAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
         ms: {type: integer}
+    Tag:
+      description: "A permanent name for a commit. It can be read wherever a branch can."
+      type: object
+      required: [graph, name, commit, createdAt, actor, message]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        commit: {type: string}
+        createdAt: {type: string, format: date-time}
+        actor: {type: string}
+        message: {type: string}
+    TagPage:
+      description: "A page of tags. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [graph, tags]
+      properties:
+        graph: {type: string}
+        tags: {type: array, items: {$ref: "#/components/schemas/Tag"}}
+        next: {type: string}
     Target:
       description: "An object on which the operation works."
       type: object

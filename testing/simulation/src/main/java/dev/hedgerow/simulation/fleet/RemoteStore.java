@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation.fleet;
 
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
