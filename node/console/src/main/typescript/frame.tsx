@@ -80,7 +80,7 @@ function Places({ place }: { place: Place }) {
             <p>Node</p>
             {item({ view: "graphs" }, <Database />, "Graphs")}
             {item({ view: "operations" }, <Activity />, "Operations", running ? `${running} running` : "")}
-            {item({ view: "queries" }, <Gauge />, "Queries")}
+            {item({ view: "queries" }, <Gauge />, "Query statistics")}
             {item({ view: "fleet" }, <Server />, "Fleet")}
             {item({ view: "tables" }, <Table />, "Tables")}
             {item({ view: "access" }, <KeyRound />, "Access")}

@@ -180,7 +180,7 @@ await step("a token is shown once, and revoked", async () => {
 });
 
 await step("a slow query shows its plan", async () => {
-    await page.getByRole("link", { name: "Queries" }).click();
+    await page.getByRole("link", { name: "Query statistics" }).click();
     await page
         .getByRole("button", { name: /MATCH \(s:Supplier\)-/ })
         .first()

@@ -1,6 +1,6 @@
 /** What the views read from the node. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Branch, Commit, Graph, GraphQuery, NodeChange, Operation, Schema, Self } from "./api";
+import type { Branch, Commit, Graph, GraphQuery, NodeChange, Operation, Schema, Self, TagPage } from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { NoAnswer, request } from "./request";
@@ -70,6 +70,13 @@ export const useBranches = (graph: string) =>
         queryFn: ({ signal }) => get<{ branches: Branch[] }>(`${graphPath(graph)}/branches?limit=1000`, signal),
     });
 
+export const useTags = (graph: string) =>
+    useQuery({
+        queryKey: ["tags", graph],
+        queryFn: ({ signal }) => get<TagPage>(`${graphPath(graph)}/tags?limit=1000`, signal),
+        placeholderData: undefined,
+    });
+
 /** The queries that are saved with the graph. */
 export const useGraphQueries = (graph: string, enabled = true) =>
     useQuery({
@@ -109,11 +116,14 @@ export const useNodeHistory = (graph: string, branch: string, type: string, key:
 export const after = (position: string): string => (position ? `&after=${encodeURIComponent(position)}` : "");
 
 /** @param state `in-flight`, `ended` or empty for both */
-export const useOperations = (limit: number, state = "") =>
+export const useOperations = (limit: number, state = "", graph = "") =>
     useQuery({
-        queryKey: ["operations", limit, state],
+        queryKey: ["operations", limit, state, graph],
         queryFn: ({ signal }) =>
-            get<{ operations: Operation[] }>(`/v1/operations?limit=${limit}${state && `&state=${state}`}`, signal),
+            get<{ operations: Operation[] }>(
+                `/v1/operations?limit=${limit}${state && `&state=${state}`}${graph && `&graph=${encodeURIComponent(graph)}`}`,
+                signal,
+            ),
         refetchInterval: ({ state }) => (state.data?.operations.some((each) => !each.endedAt) ? 500 : refreshMs()),
     });
 

@@ -37,8 +37,19 @@ const full = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "me
 
 export const moment = (time: string): string => full.format(Date.parse(time));
 
+const days = new Intl.DateTimeFormat("en", {
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    minute: "numeric",
+    hourCycle: "h23",
+});
+
+/** `Dec 26, 14:05` */
+export const dayAndTime = (time: string): string => days.format(Date.parse(time));
+
 /** `co_038mftf214000` without the digits that all recent commits share. */
-export const short = (commit: string): string => (commit.length > 14 ? `${commit.slice(0, 14)}…` : commit);
+export const short = (commit: string): string => (commit.length > 12 ? `…${commit.slice(-9)}` : commit);
 
 /** All inserted, updated and deleted rows of a commit. */
 export function totals(counts: Record<string, Counts>): Counts {

@@ -1,18 +1,19 @@
 /** The rows of a type as a grid, in which each value can be changed. Keys do everything. */
 import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
-import type { Json, Property } from "../base/api";
+import type { EdgeType, Json, Property, Schema } from "../base/api";
 import { Link } from "../base/parts";
-import { keyText } from "../base/values";
+import { type NodeCell, caption, keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
 import type { Edit } from "./edits";
-import type { Selection } from "./rows";
+import { RELATED, type Selection } from "./rows";
 import { editable, isNumber, problem } from "./values";
 
 /** A row of the node, a new one, or a changed one of another page. */
 export interface ShownRow {
     id: string;
     values: Record<string, Json>;
+    related?: NodeCell[][] | undefined;
     edit: Edit | undefined;
 }
 
@@ -55,15 +56,16 @@ function Head({
     const next = order === "none" ? name : order === "ascending" ? `-${name}` : undefined;
     return (
         <th scope="col" aria-sort={order} className={isNumber(type) ? "number" : ""}>
-            <button
-                type="button"
-                title={`${type}${isKey ? ", key" : ""}`}
-                onClick={() => select({ where, sort: next })}
-            >
+            <button type="button" title="Sort" onClick={() => select({ where, sort: next })}>
                 {name}
                 {order === "ascending" && <ArrowUp />}
                 {order === "descending" && <ArrowDown />}
             </button>
+            <code className="column-type">
+                {type}
+                {property.nullable ? "?" : ""}
+                {isKey ? ", key" : ""}
+            </code>
             <input
                 aria-label={`Filter ${name}`}
                 aria-invalid={wrong !== undefined}
@@ -87,6 +89,9 @@ export function Grid({
     graph,
     type,
     isNode,
+    schema,
+    at,
+    relationships,
     properties,
     keys,
     rows,
@@ -99,6 +104,9 @@ export function Grid({
     graph: string;
     type: string;
     isNode: boolean;
+    schema: Schema;
+    at: string;
+    relationships: EdgeType[];
     properties: Property[];
     keys: string[];
     rows: ShownRow[];
@@ -217,11 +225,52 @@ export function Grid({
                                 select={select}
                             />
                         ))}
+                        {relationships.map((each) => (
+                            <th key={each.name} scope="col" className="related">
+                                <span className="edge">{each.relationshipType}</span>
+                                <code className="column-type">→ {each.to}</code>
+                            </th>
+                        ))}
+                        <td />
                     </tr>
                 </thead>
                 <tbody ref={body}>
                     {rows.map((row, index) => (
                         <tr key={row.id} className={stateOf(row.edit)}>
+                            <td className="tools">
+                                {isNode && row.edit?.op !== "insert" && keys.length > 0 && (
+                                    <Link
+                                        to={{
+                                            view: "node",
+                                            graph,
+                                            type,
+                                            key: keyText(
+                                                keys.length === 1
+                                                    ? (row.values[keys[0]!] ?? null)
+                                                    : keys.map((each) => row.values[each] ?? null),
+                                            ),
+                                        }}
+                                        className="icon"
+                                        aria-label={`Open row ${index + 1}`}
+                                    >
+                                        <SquareArrowOutUpRight />
+                                    </Link>
+                                )}
+                            </td>
+                            {properties.map((property, column) => cell(row, property, { row: index, column }))}
+                            {relationships.map((each, column) => (
+                                <td key={each.name} className="related">
+                                    {row.related?.[column]?.slice(0, RELATED).map((node, place) => (
+                                        <Link
+                                            key={place}
+                                            to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}
+                                        >
+                                            {caption(schema, node.type, node.key, node.properties)}
+                                        </Link>
+                                    ))}
+                                    {(row.related?.[column]?.length ?? 0) > RELATED && "…"}
+                                </td>
+                            ))}
                             <td className="tools">
                                 {row.edit ? (
                                     <button
@@ -246,26 +295,7 @@ export function Grid({
                                         </button>
                                     )
                                 )}
-                                {isNode && row.edit?.op !== "insert" && keys.length > 0 && (
-                                    <Link
-                                        to={{
-                                            view: "node",
-                                            graph,
-                                            type,
-                                            key: keyText(
-                                                keys.length === 1
-                                                    ? (row.values[keys[0]!] ?? null)
-                                                    : keys.map((each) => row.values[each] ?? null),
-                                            ),
-                                        }}
-                                        className="icon"
-                                        aria-label={`Open row ${index + 1}`}
-                                    >
-                                        <SquareArrowOutUpRight />
-                                    </Link>
-                                )}
                             </td>
-                            {properties.map((property, column) => cell(row, property, { row: index, column }))}
                         </tr>
                     ))}
                 </tbody>

@@ -17,7 +17,17 @@ export interface Row {
     /** What identifies the row. */
     key: Record<string, Json>;
     values: Record<string, Json>;
+    /** The first nodes that each of {@link outgoing} leads to. */
+    related?: NodeCell[][];
 }
+
+/** A cell lists so many related nodes. */
+export const RELATED = 3;
+const RELATIONSHIPS_MAX = 8;
+
+/** The relationship types that get a column. */
+export const outgoing = (schema: Schema, type: RowType): EdgeType[] =>
+    isEdge(type) ? [] : schema.edges.filter((each) => each.from === type.name).slice(0, RELATIONSHIPS_MAX);
 
 export interface Selection {
     /** Property to filter. */
@@ -133,18 +143,29 @@ export function useRows(
     ];
     const match = `MATCH ${pattern(type)}${cypher}`;
     const by = sorted.length > 0 ? ` ORDER BY ${sorted.join(", ")}` : "";
+    const related = outgoing(schema, type)
+        .map(
+            (each) =>
+                `, COLLECT { MATCH (n)-[:${name(each.relationshipType)}]->(m:${name(each.to)}) RETURN m LIMIT ${RELATED + 1} }`,
+        )
+        .join("");
     return useQuery({
         queryKey: ["rows", graph, type.name, commit, match, by, parameters, page],
         enabled: commit !== undefined,
         queryFn: async ({ signal }) => {
             const options = { at: commit, parameters, signal };
             const [rows, total] = await Promise.all([
-                ask(graph, `${match} RETURN n${by} SKIP ${page * PAGE} LIMIT ${PAGE}`, options),
+                ask(graph, `${match} WITH n${by} SKIP ${page * PAGE} LIMIT ${PAGE} RETURN n${related}`, options),
                 ask(graph, `${match} RETURN count(*)`, options),
             ]);
             return {
                 type: type.name,
-                rows: rows.map(([row]) => rowOf(schema, type, row!)),
+                rows: rows.map(([row, ...lists]): Row => ({
+                    ...rowOf(schema, type, row!),
+                    related: lists.map((list) =>
+                        (list as Json[]).map((each) => (cell(each) as { node: NodeCell }).node),
+                    ),
+                })),
                 total: Number(total[0]![0]),
             };
         },

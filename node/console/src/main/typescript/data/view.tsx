@@ -24,6 +24,7 @@ import {
     idOf,
     isEdge,
     keyColumns,
+    outgoing,
     useRows,
 } from "./rows";
 import { problem } from "./values";
@@ -207,7 +208,7 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
     const byId = new Map(own.map((each) => [each.id, each]));
     const shown = (found.data?.rows ?? []).map((row, index): ShownRow => {
         const id = keys.length > 0 ? idOf(type.name, row.key) : String(index);
-        return { id, values: row.values, edit: byId.get(id) };
+        return { id, values: row.values, related: row.related, edit: byId.get(id) };
     });
     const onPage = new Set(shown.map((each) => each.id));
     const others = own
@@ -222,6 +223,9 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
                     graph={graph}
                     type={type.name}
                     isNode={!isEdge(type)}
+                    schema={schema}
+                    at={at}
+                    relationships={outgoing(schema, type)}
                     properties={columns(schema, type)}
                     keys={keys}
                     rows={[...others, ...shown]}

@@ -25,8 +25,11 @@ export const usePages = <T extends Page>(key: string[], path: string) =>
 
 export type GraphOrder = "attention" | "behind" | "size" | "name";
 
-export const useSortedGraphs = (sort: GraphOrder) =>
-    usePages<Page & { graphs: Graph[] }>(["graphs", sort], `/v1/graphs?sort=${sort}`);
+export const useSortedGraphs = (sort: GraphOrder, filter: string) =>
+    usePages<Page & { graphs: Graph[] }>(
+        ["graphs", sort, filter],
+        `/v1/graphs?sort=${sort}${filter && `&match=${encodeURIComponent(`*${filter}*`)}`}`,
+    );
 
 export const useOperation = (id: string | undefined) =>
     useQuery({

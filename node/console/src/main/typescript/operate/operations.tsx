@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { CircleStop, RotateCcw } from "lucide-react";
 import type { Operation } from "../base/api";
-import { useOperations } from "../base/data";
-import { count, milliseconds } from "../base/format";
+import { useGraphs, useOperations } from "../base/data";
+import { count, milliseconds, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Segments, Time, type Tone } from "../base/parts";
 import { go } from "../base/place";
 import { Page } from "../frame";
@@ -54,7 +54,7 @@ function TimeLine({ operation }: { operation: Operation }) {
         <ol className="time-line">
             {all.map(({ name, state, from, to }, index) => (
                 <li key={index} className={state}>
-                    <span className="ellipsis">{name}</span>
+                    <span className="ellipsis">{name.replace(/^(list|change) (\d+)$/, "$1 graphs, page $2")}</span>
                     <span className="track" aria-hidden="true">
                         <i
                             style={{
@@ -111,9 +111,14 @@ function Actions({ operation }: { operation: Operation }) {
     );
 }
 
+/** The result of a change of many graphs. */
+type Report = Record<"changed" | "unchanged" | "failed", number>;
+
 function OperationRow({ operation, open }: { operation: Operation; open: boolean }) {
     const { progress, failure, blockedBy = [] } = operation;
-    const names = [...new Set(operation.targets.map((each) => each.name ?? each.id))].join(", ");
+    const pattern = (operation.request as { pattern?: string } | undefined)?.pattern;
+    const report = pattern === undefined ? undefined : (operation.output as Report | undefined);
+    const names = pattern ?? [...new Set(operation.targets.map((each) => each.name ?? each.id))].join(", ");
     const took = operation.endedAt && Date.parse(operation.endedAt) - Date.parse(operation.createdAt);
     return (
         <details className="operation" open={open || operation.state === "failed" || !operation.endedAt}>
@@ -130,6 +135,12 @@ function OperationRow({ operation, open }: { operation: Operation; open: boolean
             {failure && (
                 <p>
                     <span className="removed">{failure.detail.replace(/\.?$/, ".")}</span> {failure.fix}
+                </p>
+            )}
+            {report && (
+                <p>
+                    {plural(report.changed, "graph")} changed, {count(report.unchanged)} had the schema already,{" "}
+                    {count(report.failed)} failed.
                 </p>
             )}
             {blockedBy.length > 0 && (
@@ -164,11 +175,26 @@ type Selected = "all" | "in-flight" | "ended";
 
 export function OperationsView({ id }: { id: string | undefined }) {
     const [selected, setSelected] = useState<Selected>("all");
-    const operations = useOperations(OPERATIONS, selected === "all" ? "" : selected);
+    const [graph, setGraph] = useState("");
+    const graphs = useGraphs().data?.graphs ?? [];
+    const operations = useOperations(OPERATIONS, selected === "all" ? "" : selected, graph);
     const chosen = useOperation(id);
     return (
         <Page
             title="Operations"
+            actions={
+                <select
+                    className="filter"
+                    aria-label="Graph"
+                    value={graph}
+                    onChange={(event) => setGraph(event.target.value)}
+                >
+                    <option value="">All graphs</option>
+                    {graphs.map((each) => (
+                        <option key={each.id}>{each.name}</option>
+                    ))}
+                </select>
+            }
             crumbs={
                 <Segments
                     label="State"
@@ -197,10 +223,15 @@ export function OperationsView({ id }: { id: string | undefined }) {
                         <p className="lead">
                             {selected === "in-flight"
                                 ? "Nothing runs or waits."
-                                : "No operation has run yet. Loads of large files, schema changes and deletions appear here."}
+                                : "No operation has run yet. Schema changes and deletions appear here. Loads and imports are commits: see the history of their graph."}
                         </p>
                     ) : (
                         <div className="list">
+                            <div className="operations-head muted" aria-hidden="true">
+                                {["Operation", "Target", "State", "Time", "By", "Begun"].map((each) => (
+                                    <span key={each}>{each}</span>
+                                ))}
+                            </div>
                             {all
                                 .filter((each) => each.id !== id)
                                 .map((each) => (

@@ -79,7 +79,7 @@ export function QueriesView() {
     };
     return (
         <Page
-            title="Queries"
+            title="Query statistics"
             crumbs={
                 <Segments
                     label="Sort by"

@@ -41,6 +41,12 @@ function useDrawn({ result, schema }: BodyOptions): [DrawnGraph, (rows: Json[][]
 export function ResultBody(options: BodyOptions) {
     const { graph, result, schema, show, writes } = options;
     const [chosen, setChosen] = useState<NodeCell | null>(null);
+    // the node belongs to the rows of one query; it stays while the same query moves in time
+    const [chosenIn, setChosenIn] = useState(result.query.cypher);
+    if (chosenIn !== result.query.cypher) {
+        setChosenIn(result.query.cypher);
+        setChosen(null);
+    }
     const [drawn, add] = useDrawn(options);
     const selected = chosen && nodeId(chosen.type, chosen.key);
     const header = result.header!;

@@ -18,6 +18,7 @@ interface Shown {
 }
 
 interface Line {
+    label: string;
     color: string;
     size: number;
 }
@@ -35,6 +36,9 @@ const LABELS = 1.5;
 const LABELS_LARGE = 0.25;
 const STRETCH_MAX = 2.2;
 const EDGE = 1.9;
+/** With more relationships, only those of the selected node have labels. */
+const EDGES_LABELLED_MAX = 40;
+const LABEL_HEIGHT = 13;
 const ARROW = { extremity: "target", lengthToThicknessRatio: 5, widenessToThicknessRatio: 4 } as const;
 
 interface Label {
@@ -42,6 +46,7 @@ interface Label {
     y: number;
     size: number;
     label: string | null;
+    highlighted?: boolean;
 }
 
 export class Scene {
@@ -53,16 +58,26 @@ export class Scene {
     private selected: string | null = null;
     private near = new Set<string>();
     private many = false;
+    /** The left, right and base line of each label of this frame. */
+    private labels: [number, number, number][] = [];
 
     /** Fails if the browser has no WebGL. */
     constructor(container: HTMLElement, onSelect: (id: string | null) => void, onExpand: (id: string) => void) {
         this.sigma = new Sigma<Shown, Line>(this.graph, container, {
             allowInvalidContainer: true,
             defaultEdgeType: "curved",
-            defaultDrawNodeLabel: (context, data) => this.drawLabel(context, data as Label),
+            defaultDrawNodeLabel: (context, data) => {
+                if (!(data as Label).highlighted) {
+                    this.drawLabel(context, data as Label, true);
+                }
+            },
             defaultDrawNodeHover: (context, data) => this.drawRing(context, data as Label),
             edgeProgramClasses: { curved: createEdgeCurveProgram<Shown, Line>({ arrowHead: ARROW }) },
             edgeReducer: (edge, data) => this.edgeStyle(edge, data),
+            edgeLabelColor: { color: this.palette.muted },
+            edgeLabelFont: "JetBrains Mono, monospace",
+            edgeLabelSize: 9,
+            renderEdgeLabels: true,
             labelDensity: LABELS,
             labelGridCellSize: 60,
             labelRenderedSizeThreshold: 3,
@@ -71,6 +86,7 @@ export class Scene {
             stagePadding: 48,
             zIndex: true,
         });
+        this.sigma.on("beforeRender", () => (this.labels = []));
         this.sigma.on("clickNode", ({ node }) => onSelect(node));
         this.sigma.on("clickStage", () => onSelect(null));
         this.sigma.on("doubleClickNode", ({ node, preventSigmaDefault }) => {
@@ -127,9 +143,9 @@ export class Scene {
             }
             index++;
         }
-        for (const { id, from, to } of next.edges.values()) {
+        for (const { id, type, from, to } of next.edges.values()) {
             if (!this.graph.hasEdge(id)) {
-                this.graph.addDirectedEdgeWithKey(id, from, to, { color: this.palette.edge, size: EDGE });
+                this.graph.addDirectedEdgeWithKey(id, from, to, { label: type, color: this.palette.edge, size: EDGE });
             }
         }
         this.many = next.edges.size > EDGES_MANY;
@@ -190,12 +206,20 @@ export class Scene {
                   ...data,
                   color: this.graph.getNodeAttribute(this.selected, "color"),
                   size: this.many ? EDGE / 2 : 2.4,
+                  forceLabel: this.near.size <= EDGES_LABELLED_MAX,
                   zIndex: 1,
               }
-            : { ...data, color: this.palette.edge, size: this.many ? EDGE / 3 : EDGE };
+            : {
+                  ...data,
+                  label: this.graph.size <= EDGES_LABELLED_MAX ? data.label : "",
+                  forceLabel: this.graph.size <= EDGES_LABELLED_MAX,
+                  color: this.palette.edge,
+                  size: this.many ? EDGE / 3 : EDGE,
+              };
     }
 
-    private drawLabel(context: CanvasRenderingContext2D, { x, y, size, label }: Label): void {
+    /** @param yields whether the label is left out where it would cover another one */
+    private drawLabel(context: CanvasRenderingContext2D, { x, y, size, label }: Label, yields: boolean): void {
         if (!label) {
             return;
         }
@@ -207,8 +231,21 @@ export class Scene {
         context.strokeStyle = this.palette.ground;
         context.fillStyle = bold ? this.palette.ink : this.palette.muted;
         const text = label.length > 26 ? `${label.slice(0, 25)}…` : label;
-        context.strokeText(text, x, y + size + 13);
-        context.fillText(text, x, y + size + 13);
+        const half = context.measureText(text).width / 2 + 2;
+        const base = y + size + LABEL_HEIGHT;
+        if (yields) {
+            if (
+                this.labels.some(
+                    ([left, right, line]) =>
+                        left < x + half && x - half < right && Math.abs(line - base) < LABEL_HEIGHT,
+                )
+            ) {
+                return;
+            }
+            this.labels.push([x - half, x + half, base]);
+        }
+        context.strokeText(text, x, base);
+        context.fillText(text, x, base);
     }
 
     private drawRing(context: CanvasRenderingContext2D, data: Label): void {
@@ -219,12 +256,18 @@ export class Scene {
         context.lineWidth = 1.75;
         context.strokeStyle = this.palette.ink;
         context.stroke();
-        this.drawLabel(context, { ...data, size: Math.max(data.size, SIZE_BOLD + 0.1) });
+        // a node under the pointer can have its label already, which this one covers exactly
+        this.drawLabel(
+            context,
+            data.highlighted ? { ...data, size: Math.max(data.size, SIZE_BOLD + 0.1) } : data,
+            false,
+        );
     }
 
     /** Reads the colours again after the theme has changed. */
     recolour(): void {
         this.palette = readPalette();
+        this.sigma.setSetting("edgeLabelColor", { color: this.palette.muted });
         this.graph.updateEachNodeAttributes((node, data) => ({
             ...data,
             color: this.palette.hue(this.drawn.nodes.get(node)!.hue),

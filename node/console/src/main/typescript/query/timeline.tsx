@@ -3,7 +3,7 @@ import { type KeyboardEvent, type MouseEvent, useEffect, useRef } from "react";
 import { ChevronLeft, ChevronRight, History } from "lucide-react";
 import type { Commit } from "../base/api";
 import { useCommits } from "../base/data";
-import { ago, totals } from "../base/format";
+import { ago, dayAndTime, totals } from "../base/format";
 import { singleKeysAreOn } from "../overlays";
 
 const HEIGHT = 22;
@@ -94,6 +94,9 @@ export function Timeline({ graph, branch, moment, onChange }: TimelineOptions) {
     return (
         <div className="timeline">
             <History className="faint" />
+            <time className="faint" dateTime={commits[0]!.at}>
+                {dayAndTime(commits[0]!.at)}
+            </time>
             <div
                 role="slider"
                 tabIndex={0}
@@ -120,6 +123,9 @@ export function Timeline({ graph, branch, moment, onChange }: TimelineOptions) {
                     ))}
                 </svg>
             </div>
+            <time className="faint" dateTime={commits[last]!.at}>
+                {dayAndTime(commits[last]!.at)}
+            </time>
             <span className="muted ellipsis">
                 {moment === undefined ? "now" : isKnown ? described(shown) : "earlier"}
             </span>

@@ -8,9 +8,11 @@ import { Button, Failure, Link, TypeName } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { caption, hue, keyText, text } from "../base/values";
 import { isSingleKey } from "../overlays";
+import { clipped } from "../views/diagram";
 import { ChangeDrawing } from "./drawing";
 import { parsed } from "./input";
 import { changedRows, differing } from "./neighbourhood";
+import { type EndName, useEndNames } from "./ends";
 
 const signs = {
     insert: { sign: "+", tone: "added", word: "new" },
@@ -112,14 +114,20 @@ interface ChangeOptions {
     onCommitted: () => void;
 }
 
-function ChangeRows({ change, draw, ...options }: ChangeOptions & { change: Change; draw?: () => void }) {
+function ChangeRows({
+    change,
+    draw,
+    endName,
+    ...options
+}: ChangeOptions & { change: Change; draw?: () => void; endName: EndName }) {
     const { graph, from, schema, mayWrite, onCommitted } = options;
     const { sign, tone, word } = signs[change.op];
     const properties = change.op === "update" ? differing(change.before, change.data) : [];
     const type = change.type ?? "";
     const edge = (
         <>
-            <span className="edge">{change.edge}</span> {keyText(change.from ?? null)} → {keyText(change.to ?? null)}
+            <span className="edge">{change.edge}</span> {clipped(endName(change, "from"))} →{" "}
+            {clipped(endName(change, "to"))}
         </>
     );
     const edgeName = draw ? (
@@ -149,7 +157,7 @@ function ChangeRows({ change, draw, ...options }: ChangeOptions & { change: Chan
     );
     const row = (property: string, content: ReactNode) => (
         <div
-            className="change-row"
+            className={change.edge ? "change-row of-edge" : "change-row"}
             key={property}
             onKeyDown={(event) => {
                 if (draw && event.key === "g" && isSingleKey(event.nativeEvent)) {
@@ -206,6 +214,30 @@ function ChangeRows({ change, draw, ...options }: ChangeOptions & { change: Chan
     );
 }
 
+/** So many equal updates become one row that can be opened. */
+const GROUP_MIN = 5;
+
+/** What an update does, whichever row it changes. */
+const effect = ({ before, data }: Change): string =>
+    differing(before, data)
+        .map((name) => `${name} ${text(before?.[name])} → ${text(data?.[name])}`)
+        .join(", ");
+
+const idOf = (change: Change): string => JSON.stringify([change.type, change.edge, change.key, change.from, change.to]);
+
+/** Equal updates are one group, at the place of the first. Every other change is its own. */
+function grouped(changes: Change[]): Change[][] {
+    const keys = changes.map((each) =>
+        each.op === "update" ? `${each.type ?? each.edge} ${effect(each)}` : idOf(each),
+    );
+    const groups = new Map<string, Change[]>();
+    changes.forEach((each, index) => groups.set(keys[index]!, [...(groups.get(keys[index]!) ?? []), each]));
+    return changes.flatMap((each, index) => {
+        const group = groups.get(keys[index]!)!;
+        return group.length < GROUP_MIN ? [[each]] : group[0] === each ? [group] : [];
+    });
+}
+
 /** Calls the function when `G` is pressed outside a row, which has its own drawing. */
 function useDrawingKey(draw: () => void): void {
     useEffect(() => {
@@ -240,6 +272,16 @@ export function ChangeSection({
     const [drawn, setDrawn] = useState<Change[] | null>(null);
     const drawAll = () => drawing && changes.length > 0 && setDrawn(changes);
     useDrawingKey(drawAll);
+    const endName = useEndNames(graph, from, schema, changes);
+    const rows = (change: Change) => (
+        <ChangeRows
+            key={idOf(change)}
+            change={change}
+            endName={endName}
+            draw={drawing && (() => setDrawn([change]))}
+            {...options}
+        />
+    );
     const all = changedRows(type && counts[type] ? { [type]: counts[type] } : counts);
     return (
         <section id="changes">
@@ -270,14 +312,22 @@ export function ChangeSection({
                 )}
             </h2>
             <div className="changes">
-                {changes.map((change) => (
-                    <ChangeRows
-                        key={JSON.stringify([change.type, change.edge, change.key, change.from, change.to])}
-                        change={change}
-                        draw={drawing && (() => setDrawn([change]))}
-                        {...options}
-                    />
-                ))}
+                {grouped(changes).map((group) =>
+                    group.length === 1 ? (
+                        rows(group[0]!)
+                    ) : (
+                        <details key={idOf(group[0]!)} className="change-group">
+                            <summary className="change-row" data-row>
+                                <span className="sign changed">~</span>
+                                <b>
+                                    {count(group.length)} × {group[0]!.type ?? group[0]!.edge}
+                                </b>
+                                <code className="ellipsis">{effect(group[0]!)}</code>
+                            </summary>
+                            {group.map(rows)}
+                        </details>
+                    ),
+                )}
                 {changes.length === 0 && <p className="empty">{empty}</p>}
             </div>
             {more}

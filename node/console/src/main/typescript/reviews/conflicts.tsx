@@ -9,7 +9,10 @@ import { caption, hue, text } from "../base/values";
 import { isSingleKey } from "../overlays";
 import { type Take, decide } from "./data";
 import { parsed } from "./input";
+import { differing } from "./neighbourhood";
 
+/** Of a whole row, a side lists all changed properties, and others up to this number. */
+const PROPERTIES = 6;
 const SIDES: Take[] = ["base", "ours", "theirs"];
 
 /** Type and key of the row: the node writes `Part[BR-2041]`. */
@@ -23,8 +26,34 @@ function shown(conflict: Conflict, value: Json): ReactNode {
     if (conflict.property) {
         return value === null ? <span className="null">null</span> : text(value);
     }
-    return value === null ? "deleted" : <code>{text(value)}</code>;
+    if (value === null) {
+        return conflict.base.value === null ? "did not exist" : "deleted";
+    }
+    const row = value as Record<string, Json>;
+    // without a base, the two new rows are compared
+    const other = (conflict.base.value ??
+        (value === conflict.ours.value ? conflict.theirs.value : conflict.ours.value)) as Record<string, Json> | null;
+    const changed = differing(other ?? row, row);
+    const anyChanged = [conflict.ours, conflict.theirs].flatMap((side) =>
+        side.value === null ? [] : differing(other ?? row, side.value as Record<string, Json>),
+    );
+    const names = [...new Set([...changed, ...anyChanged, ...Object.keys(row)])];
+    const listed = Math.max(PROPERTIES, new Set([...changed, ...anyChanged]).size);
+    return (
+        <span className="row-values">
+            {names.slice(0, listed).map((name) => (
+                <span key={name} className={changed.includes(name) ? "changed" : "muted"}>
+                    <code>{name}</code>
+                    <span className="ellipsis">{text(row[name])}</span>
+                </span>
+            ))}
+            {names.length > listed && <span className="faint">{names.length - listed} more</span>}
+        </span>
+    );
 }
+
+const outcome = (conflict: Conflict, value: Json | undefined): string =>
+    conflict.property ? text(value) : value === null ? "the row is deleted" : "the row is kept";
 
 function SideButton({
     conflict,
@@ -139,7 +168,7 @@ function OpenConflict({
         window.addEventListener("keydown", press);
         return () => window.removeEventListener("keydown", press);
     });
-    const result = take === "value" ? typed : take && text(conflict[take].value);
+    const result = take === "value" ? typed : take && outcome(conflict, conflict[take].value);
     return (
         <div className="conflict" aria-label={`Conflict ${conflict.id}`} role="group">
             <header>
@@ -215,7 +244,7 @@ function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => voi
                 {entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
             </span>
             <span className="space" />
-            {decision ? <code>{text(value)}</code> : <span className="changed">open</span>}
+            {decision ? <code>{outcome(conflict, value)}</code> : <span className="changed">open</span>}
         </button>
     );
 }

@@ -11,7 +11,7 @@ import { request } from "../base/request";
 import { Page } from "../frame";
 import { type ReviewState, reviewPath, useReviews } from "./data";
 
-function ReviewRow({ graph, review }: { graph: string; review: Review }) {
+export function ReviewRow({ graph, review }: { graph: string; review: Review }) {
     const { effect } = review;
     const sum = effect && totals(effect.counts);
     return (

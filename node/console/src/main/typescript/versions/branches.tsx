@@ -11,11 +11,14 @@ import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { reviewPath } from "../reviews/data";
 import { Difference } from "./difference";
+import { TagList } from "./tags";
 
 const branchPath = (graph: string, name: string): string => `${graphPath(graph)}/branches/${encodeURIComponent(name)}`;
 
 function BranchDetails({ graph, branch, branches }: { graph: string; branch: Branch; branches: Branch[] }) {
-    const { name, parent } = branch;
+    const { name } = branch;
+    // a branch that starts at a tag can outlive its parent
+    const parent = branches.find((each) => each.name === branch.parent)?.name;
     const mayProtect = useCaller().data?.right === "administer";
     const [leaving, setLeaving] = useState(false);
     const [error, setError] = useState<Error | null>(null);
@@ -80,7 +83,7 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
                         {branch.allowSelfMerge ? "Forbid self-merge" : "Allow self-merge"}
                     </Button>
                 )}
-                {parent && branch.may.includes("write") && (
+                {branch.parent && branch.may.includes("write") && (
                     <Button
                         small
                         onBlur={() => setLeaving(false)}
@@ -204,6 +207,7 @@ export default function BranchesView({ graph }: { graph: string }) {
                     </div>
                 )}
             </Loaded>
+            <TagList graph={graph} />
         </Page>
     );
 }

@@ -1,16 +1,33 @@
-/** The commits of a branch, each with its changes. */
+/** The commits of a branch, or of all, as a commit graph. Each has its changes. */
 import { useState } from "react";
-import { useQuery } from "@tanstack/react-query";
+import { useQueries, useQuery } from "@tanstack/react-query";
 import { GitBranch, GitMerge, SquareTerminal, Table2 } from "lucide-react";
 import type { Commit } from "../base/api";
-import { get, graphPath, useBranches, useCommits } from "../base/data";
+import { get, graphPath, useBranches, useCommits, useTags } from "../base/data";
 import { count, short, totals } from "../base/format";
-import { Button, CopyButton, Link, Loaded, Time } from "../base/parts";
+import { Button, Chip, CopyButton, Link, Loaded, Segments, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
 import { Page } from "../frame";
 import { Difference } from "./difference";
+import { LanePicture, type Lanes, lanes, lanesWidth } from "./lanes";
+import { PickButton } from "./pick";
 import { RestoreButton } from "./restore";
+import { TagButton, TagChip } from "./tags";
+
+/** Beside the chosen branch, the graph has so many that changed last, with so many commits each. */
+const OTHERS = 7;
+const OTHER_COMMITS = 50;
+
+interface ItemOptions {
+    graph: string;
+    /** The chosen branch. */
+    branch: string;
+    commit: Commit;
+    /** A branch whose log has the commit: the chosen one if possible. */
+    logged: string;
+    isNewest: boolean;
+}
 
 const CommitCounts = ({ commit }: { commit: Commit }) => {
     const { inserted, updated, deleted } = totals(commit.counts);
@@ -23,23 +40,13 @@ const CommitCounts = ({ commit }: { commit: Commit }) => {
     );
 };
 
-function CommitDetails({
-    graph,
-    branch,
-    commit,
-    isNewest,
-}: {
-    graph: string;
-    branch: string;
-    commit: Commit;
-    isNewest: boolean;
-}) {
+function CommitDetails({ graph, branch, commit, logged, isNewest }: ItemOptions) {
     const at = commit.commit;
     const before = useQuery({
-        queryKey: ["before", graph, branch, at],
+        queryKey: ["before", graph, logged, at],
         queryFn: ({ signal }) =>
             get<{ commits: Commit[] }>(
-                `${graphPath(graph)}/commits?on=${encodeURIComponent(branch)}&limit=1&after=${at}`,
+                `${graphPath(graph)}/commits?on=${encodeURIComponent(logged)}&limit=1&after=${at}`,
                 signal,
             ),
     });
@@ -52,7 +59,16 @@ function CommitDetails({
                 <Link to={{ view: "data", graph, at }} className="button small">
                     <Table2 /> Data
                 </Link>
-                {!isNewest && <RestoreButton graph={graph} branch={branch} commit={commit} />}
+                <TagButton graph={graph} commit={at} />
+                {before.data?.commits[0] && (
+                    <PickButton
+                        graph={graph}
+                        branch={branch}
+                        commit={commit}
+                        kind={logged === branch ? "revert" : "cherry-pick"}
+                    />
+                )}
+                {!isNewest && logged === branch && <RestoreButton graph={graph} branch={branch} commit={commit} />}
                 <CopyButton text={() => at}>{short(at)}</CopyButton>
             </div>
             <Loaded of={before} lines={3}>
@@ -68,13 +84,33 @@ function CommitDetails({
     );
 }
 
-function CommitItem(options: { graph: string; branch: string; commit: Commit; isNewest: boolean }) {
+function CommitItem({
+    row,
+    width,
+    heads,
+    tags,
+    ...options
+}: ItemOptions & { row: Lanes; width: number; heads: string[]; tags: string[] }) {
     const { commit } = options;
     const [open, setOpen] = useState(false);
     return (
-        <details className="version" open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <details
+            className="version"
+            style={{ paddingLeft: width }}
+            open={open}
+            onToggle={(event) => setOpen(event.currentTarget.open)}
+        >
             <summary data-row className="list-row commit-row">
+                <LanePicture row={row} width={width} />
                 <span className="ellipsis">
+                    {heads.map((name) => (
+                        <Chip key={name}>
+                            <GitBranch /> {name}
+                        </Chip>
+                    ))}
+                    {tags.map((name) => (
+                        <TagChip key={name} name={name} />
+                    ))}
                     {commit.mergedFrom && <GitMerge />}
                     {commit.message || "No message"}
                 </span>
@@ -90,8 +126,78 @@ function CommitItem(options: { graph: string; branch: string; commit: Commit; is
     );
 }
 
+function CommitGraph({
+    graph,
+    branch,
+    own,
+    isComplete,
+    showsAll,
+}: {
+    graph: string;
+    branch: string;
+    own: Commit[];
+    isComplete: boolean;
+    showsAll: boolean;
+}) {
+    const branches = useBranches(graph).data?.branches ?? [];
+    const tags = useTags(graph).data?.tags ?? [];
+    const others = branches
+        .filter((each) => showsAll && each.name !== branch)
+        .toSorted((one, other) => (one.commit < other.commit ? 1 : -1))
+        .slice(0, OTHERS);
+    const logs = useQueries({
+        queries: others.map(({ name, commit }) => ({
+            queryKey: ["log", graph, name, commit],
+            queryFn: ({ signal }: { signal: AbortSignal }) =>
+                get<{ commits: Commit[] }>(
+                    `${graphPath(graph)}/commits?on=${encodeURIComponent(name)}&limit=${OTHER_COMMITS}`,
+                    signal,
+                ),
+        })),
+    }).map((each) => each.data?.commits ?? []);
+    const rows = new Map(
+        [
+            ...logs.flatMap((log, index) => log.map((commit) => ({ commit, logged: others[index]!.name }))),
+            ...own.map((commit) => ({ commit, logged: branch })),
+        ].map((each) => [each.commit.commit, each]),
+    );
+    // ids are ordered like their times
+    const sorted = [...rows.values()]
+        .filter(({ commit }) => isComplete || commit.commit >= own.at(-1)!.commit)
+        .toSorted((one, other) => (one.commit.commit < other.commit.commit ? 1 : -1));
+    const drawn = lanes(
+        [own, ...logs],
+        sorted.map((each) => each.commit),
+    );
+    const width = lanesWidth(drawn);
+    const named = (refs: { name: string; commit: string }[], commit: Commit) =>
+        refs.filter((each) => each.commit === commit.commit).map((each) => each.name);
+    return (
+        <div className="list commit-graph">
+            {sorted.map(({ commit, logged }, index) => (
+                <CommitItem
+                    key={commit.commit}
+                    graph={graph}
+                    branch={branch}
+                    commit={commit}
+                    logged={logged}
+                    isNewest={commit === own[0]}
+                    row={drawn[index]!}
+                    width={width}
+                    heads={named(
+                        showsAll ? [...branches.filter((each) => each.name === branch), ...others] : [],
+                        commit,
+                    )}
+                    tags={named(tags, commit)}
+                />
+            ))}
+        </div>
+    );
+}
+
 export default function HistoryView({ graph, branch }: { graph: string; branch: string }) {
     const commits = useCommits(graph, branch);
+    const [shown, setShown] = useState<"one" | "all">("one");
     const branches = useBranches(graph).data?.branches ?? [];
     const picker = (
         <PickerButton
@@ -110,23 +216,33 @@ export default function HistoryView({ graph, branch }: { graph: string; branch: 
         </PickerButton>
     );
     return (
-        <Page title="History" crumbs={picker}>
+        <Page
+            title="History"
+            crumbs={
+                <>
+                    {picker}
+                    <Segments
+                        label="Commits of"
+                        value={shown}
+                        onChange={setShown}
+                        options={[
+                            { value: "one", icon: null, text: "This branch" },
+                            { value: "all", icon: null, text: "Recent branches" },
+                        ]}
+                    />
+                </>
+            }
+        >
             <Loaded of={commits}>
                 {({ pages }) => (
                     <>
-                        <div className="list">
-                            {pages
-                                .flatMap((page) => page.commits)
-                                .map((each, index) => (
-                                    <CommitItem
-                                        key={each.commit}
-                                        graph={graph}
-                                        branch={branch}
-                                        commit={each}
-                                        isNewest={index === 0}
-                                    />
-                                ))}
-                        </div>
+                        <CommitGraph
+                            graph={graph}
+                            branch={branch}
+                            own={pages.flatMap((page) => page.commits)}
+                            isComplete={!commits.hasNextPage}
+                            showsAll={shown === "all"}
+                        />
                         {commits.hasNextPage && (
                             <Button disabled={commits.isFetchingNextPage} onClick={() => void commits.fetchNextPage()}>
                                 Older commits

@@ -1,12 +1,14 @@
 /** Places the types of a schema, so that related types are near each other and none overlap. */
-import type { Schema } from "../base/api";
-import { arrange } from "../base/forces";
+import type { NodeType, Schema } from "../base/api";
 
 export interface Box {
     name: string;
     x: number;
     y: number;
     width: number;
+    height: number;
+    /** The first properties, the key first. */
+    lines: string[];
 }
 
 export interface Arrow {
@@ -25,9 +27,16 @@ export interface Diagram {
     height: number;
 }
 
-export const BOX_HEIGHT = 44;
-const SPRING = 210;
+export const BOX_HEAD = 44;
+export const LINE = 15;
+const LINES_MAX = 5;
+const NAME_MAX = 28;
+/** About so many comparisons are spent on a layout. */
+const EFFORT = 20_000_000;
+const SWAPS_MAX = 20_000;
 const MARGIN = 40;
+/** The room between boxes, for lines and their labels. */
+const GAP = { x: 130, y: 56 };
 const CHARACTER = 7.6;
 
 /** The point where a line from the centre of the box leaves it. */
@@ -36,14 +45,14 @@ function border(box: Box, x: number, y: number): [number, number] {
     const dy = y - box.y;
     const scale = Math.min(
         (box.width / 2 + 3) / Math.max(1e-6, Math.abs(dx)),
-        (BOX_HEIGHT / 2 + 3) / Math.max(1e-6, Math.abs(dy)),
+        (box.height / 2 + 3) / Math.max(1e-6, Math.abs(dy)),
     );
     return [box.x + dx * scale, box.y + dy * scale];
 }
 
 function loop(name: string, box: Box, index: number): Arrow {
     const x = box.x + box.width / 2 - 26;
-    const top = box.y - BOX_HEIGHT / 2;
+    const top = box.y - box.height / 2;
     const height = 46 + index * 24;
     return {
         name,
@@ -64,26 +73,101 @@ function curve(name: string, from: Box, to: Box, bend: number): Arrow {
     return { name, path: `M${x1} ${y1}Q${x} ${y} ${x2} ${y2}`, x: (x1 + 2 * x + x2) / 4, y: (y1 + 2 * y + y2) / 4 };
 }
 
+export const clipped = (name: string): string => (name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name);
+
+function boxOf({ name, key, properties }: NodeType): Box {
+    const all = [...new Set([...key, ...properties.map((each) => each.name)])].map(clipped);
+    const lines = all.length > LINES_MAX ? [...all.slice(0, LINES_MAX - 1), `${all.length - LINES_MAX + 1} more`] : all;
+    const characters = Math.max(clipped(name).length, ...lines.map((each) => 0.88 * each.length));
+    return {
+        name,
+        x: 0,
+        y: 0,
+        width: Math.max(96, characters * CHARACTER + 48),
+        height: BOX_HEAD + LINE * lines.length + 4,
+        lines,
+    };
+}
+
+const turn = (a: Box, b: Box, c: Box): number => Math.sign((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x));
+
+const covers = (box: Box, x: number, y: number, width = 0, height = 0): boolean =>
+    Math.abs(x - box.x) < (box.width + width) / 2 && Math.abs(y - box.y) < (box.height + height) / 2;
+
+/** Counts what makes a layout hard to read: lines and labels on boxes, crossings, and long lines. */
+function flaws(boxes: Box[], edges: { name: string; from: Box; to: Box }[]): number {
+    let sum = edges.reduce((length, { from, to }) => length + Math.hypot(from.x - to.x, from.y - to.y) / 500, 0);
+    for (const box of boxes) {
+        for (const { name, from, to } of edges.filter((each) => each.from !== each.to)) {
+            const at = (share: number): [number, number] => [
+                from.x + share * (to.x - from.x),
+                from.y + share * (to.y - from.y),
+            ];
+            sum += Number(covers(box, ...at(0.5), clipped(name).length * 6.3, 14));
+            sum +=
+                4 *
+                Number(
+                    box !== from &&
+                        box !== to &&
+                        [0.2, 0.35, 0.5, 0.65, 0.8].some((share) => covers(box, ...at(share))),
+                );
+        }
+    }
+    for (const { from, to } of edges) {
+        sum += edges.filter(
+            (other) =>
+                turn(from, to, other.from) * turn(from, to, other.to) < 0 &&
+                turn(other.from, other.to, from) * turn(other.from, other.to, to) < 0,
+        ).length;
+    }
+    return sum;
+}
+
+/** Puts boxes into the cells of a grid by simulated annealing. The same schema always gets the same layout. */
+function place(boxes: Box[], edges: { name: string; from: Box; to: Box }[]): void {
+    const width = Math.max(0, ...boxes.map((box) => box.width)) + GAP.x;
+    const height = Math.max(0, ...boxes.map((box) => box.height)) + GAP.y;
+    const columns = Math.max(1, Math.round(Math.sqrt((2.2 * boxes.length * height) / width)));
+    const cells = Array.from(
+        { length: columns * Math.ceil((1.25 * boxes.length) / columns) },
+        (_, index): Box | undefined => boxes[index],
+    );
+    const move = (cell: number) =>
+        Object.assign(cells[cell] ?? {}, { x: (cell % columns) * width, y: Math.floor(cell / columns) * height });
+    const swap = (one: number, other: number) => {
+        [cells[one], cells[other]] = [cells[other], cells[one]];
+        [one, other].forEach(move);
+    };
+    cells.forEach((_, cell) => move(cell));
+    let seed = 1;
+    // the generator of Park and Miller
+    const random = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+    const swaps = Math.min(
+        SWAPS_MAX,
+        40 * cells.length ** 2,
+        EFFORT / (1 + edges.length * (6 * boxes.length + edges.length)),
+    );
+    let present = flaws(boxes, edges);
+    for (let step = 0; step < swaps; step++) {
+        const [one, other] = [Math.floor(random() * cells.length), Math.floor(random() * cells.length)];
+        swap(one, other);
+        const next = flaws(boxes, edges);
+        if (next <= present - 1.5 * (1 - step / swaps) ** 2 * Math.log(random())) {
+            present = next;
+        } else {
+            swap(one, other);
+        }
+    }
+}
+
 export function diagram(schema: Schema): Diagram {
-    const boxes = schema.nodes.map(({ name }, index): Box => {
-        const angle = (2 * Math.PI * index) / schema.nodes.length;
-        return {
-            name,
-            x: 260 * Math.cos(angle),
-            y: 160 * Math.sin(angle),
-            width: Math.max(96, name.length * CHARACTER + 48),
-        };
-    });
+    const boxes = schema.nodes.map(boxOf);
     const named = new Map(boxes.map((box) => [box.name, box]));
     const edges = schema.edges.flatMap(({ name, from, to }) => {
         const ends = [named.get(from), named.get(to)];
         return ends[0] && ends[1] ? [{ name, from: ends[0], to: ends[1] }] : [];
     });
-    arrange(
-        boxes,
-        edges.filter(({ from, to }) => from !== to).map(({ from, to }) => [boxes.indexOf(from), boxes.indexOf(to)]),
-        SPRING,
-    );
+    place(boxes, edges);
     const between = new Map<string, number>();
     const arrows = edges.map(({ name, from, to }) => {
         const pair = [from.name, to.name].sort().join("\u0000");
@@ -94,9 +178,12 @@ export function diagram(schema: Schema): Diagram {
             ? loop(name, from, index)
             : curve(name, from, to, side * (index === 0 ? 14 : (index % 2 ? -1 : 1) * (26 + 26 * index)));
     });
-    const left = Math.min(0, ...boxes.map((box) => box.x - box.width / 2)) - MARGIN;
+    const left = Math.min(boxes[0]?.x ?? 0, ...boxes.map((box) => box.x - box.width / 2)) - MARGIN;
     const right = Math.max(0, ...boxes.map((box) => box.x + box.width / 2)) + MARGIN;
-    const top = Math.min(0, ...boxes.map((box) => box.y), ...arrows.map((arrow) => arrow.y)) - MARGIN;
-    const bottom = Math.max(0, ...boxes.map((box) => box.y), ...arrows.map((arrow) => arrow.y)) + MARGIN;
+    const top =
+        Math.min(boxes[0]?.y ?? 0, ...boxes.map((box) => box.y - box.height / 2), ...arrows.map((arrow) => arrow.y)) -
+        MARGIN;
+    const bottom =
+        Math.max(0, ...boxes.map((box) => box.y + box.height / 2), ...arrows.map((arrow) => arrow.y)) + MARGIN;
     return { boxes, arrows, left, top, width: right - left, height: bottom - top };
 }

@@ -9,8 +9,15 @@ import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
 import { edgePattern, name } from "../query/names";
 import { CommitRow } from "./commits";
+import { Picture } from "./picture";
+import { useReviews } from "../reviews/data";
+import { ReviewRow } from "../reviews/list";
+import { go } from "../base/place";
 
 const COMMITS = 6;
+const REVIEWS = 5;
+/** More types are a diagram instead of cards. */
+const CARDS_MAX = 6;
 
 /** Queries that have rows, because their types do. */
 export function firstQueries(schema: Schema): { title: string; text: string }[] {
@@ -42,6 +49,13 @@ export function firstQueries(schema: Schema): { title: string; text: string }[] 
 }
 
 function Types({ graph, schema }: { graph: string; schema: Schema }) {
+    if (schema.nodes.length + schema.edges.length > CARDS_MAX) {
+        return (
+            <div className="card overview-picture">
+                <Picture schema={schema} chosen="" choose={(type) => go({ view: "data", graph, type })} />
+            </div>
+        );
+    }
     return (
         <>
             <div className="types">
@@ -85,6 +99,7 @@ export function GraphView({ graph }: { graph: string }) {
     const summary = useGraph(graph);
     const schema = useSchema(graph);
     const commits = useCommits(graph);
+    const reviews = useReviews(graph, "open").data?.reviews.filter((each) => each.graph === graph) ?? [];
     return (
         <Page
             title={graph}
@@ -109,6 +124,18 @@ export function GraphView({ graph }: { graph: string }) {
                     </p>
                 )}
             </Loaded>
+            {reviews.length > 0 && (
+                <>
+                    <h2>
+                        Open reviews <Link to={{ view: "reviews", graph }}>All reviews</Link>
+                    </h2>
+                    <div className="list overview-reviews">
+                        {reviews.slice(0, REVIEWS).map((each) => (
+                            <ReviewRow key={each.id} graph={graph} review={each} />
+                        ))}
+                    </div>
+                </>
+            )}
             {schema.data ? <Types graph={graph} schema={schema.data} /> : <Placeholder />}
             {schema.data && (
                 <>

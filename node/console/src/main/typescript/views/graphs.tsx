@@ -85,6 +85,39 @@ function GraphRow({ graph }: { graph: Graph }) {
     );
 }
 
+/** So many graphs with the same prefix, such as `cust/`, are a group. */
+const GROUP_MIN = 3;
+
+const prefixOf = (graph: Graph): string => graph.name.slice(0, graph.name.indexOf("/") + 1);
+
+/** A group stands where its first graph is in the order. */
+function GraphList({ graphs }: { graphs: Graph[] }) {
+    return (
+        <div className="list">
+            {graphs.map((graph) => {
+                const prefix = prefixOf(graph);
+                const group = graphs.filter((each) => prefix !== "" && prefixOf(each) === prefix);
+                return group.length < GROUP_MIN ? (
+                    <GraphRow key={graph.id} graph={graph} />
+                ) : (
+                    group[0] === graph && (
+                        <details key={prefix} className="graph-group" open>
+                            <summary className="list-row" data-row>
+                                <b>{prefix}</b>
+                                <span className="muted">{plural(group.length, "graph")} listed</span>
+                            </summary>
+                            {group.map((each) => (
+                                <GraphRow key={each.id} graph={each} />
+                            ))}
+                        </details>
+                    )
+                );
+            })}
+            {graphs.length === 0 && <p className="empty">No name contains this text.</p>}
+        </div>
+    );
+}
+
 const orders: { value: GraphOrder; text: string }[] = [
     { value: "attention", text: "Needs attention" },
     { value: "behind", text: "Behind" },
@@ -94,11 +127,23 @@ const orders: { value: GraphOrder; text: string }[] = [
 
 export function GraphsView() {
     const [sort, setSort] = useState<GraphOrder>("attention");
-    const graphs = useSortedGraphs(sort);
-    const isEmpty = graphs.data?.pages[0]?.graphs.length === 0;
+    const [filter, setFilter] = useState("");
+    const graphs = useSortedGraphs(sort, filter.trim());
+    const isEmpty = filter === "" && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
     return (
         <Page
             title="Graphs"
+            actions={
+                !isEmpty && (
+                    <input
+                        className="filter"
+                        aria-label="Filter graphs"
+                        placeholder="Filter"
+                        value={filter}
+                        onChange={(event) => setFilter(event.target.value)}
+                    />
+                )
+            }
             crumbs={
                 !isEmpty && (
                     <Segments
@@ -119,13 +164,7 @@ export function GraphsView() {
                         </>
                     ) : (
                         <>
-                            <div className="list">
-                                {pages
-                                    .flatMap((page) => page.graphs)
-                                    .map((each) => (
-                                        <GraphRow key={each.id} graph={each} />
-                                    ))}
-                            </div>
+                            <GraphList graphs={pages.flatMap((page) => page.graphs)} />
                             {graphs.hasNextPage && (
                                 <Button
                                     disabled={graphs.isFetchingNextPage}

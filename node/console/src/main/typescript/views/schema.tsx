@@ -1,67 +1,19 @@
 /** The schema of a graph as diagram, as a list of types, and as text. */
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { FileText, KeyRound, Workflow } from "lucide-react";
 import type { EdgeType, NodeType, Schema } from "../base/api";
 import { useSchema } from "../base/data";
-import { count, plural } from "../base/format";
+import { count } from "../base/format";
 import { CopyButton, Loaded, Segments, TypeName } from "../base/parts";
 import { type Place, go } from "../base/place";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
-import { BOX_HEIGHT, diagram } from "./diagram";
+import { Picture } from "./picture";
 
 type SchemaPlace = Extract<Place, { view: "schema" }>;
 
 const isMoment = (at: string): boolean => /^co_|^\d{4}-/.test(at);
-
-function Picture({ schema, chosen, choose }: { schema: Schema; chosen: string; choose: (type: string) => void }) {
-    const { boxes, arrows, left, top, width, height } = useMemo(() => diagram(schema), [schema]);
-    return (
-        <svg
-            className="schema-picture"
-            viewBox={`${left} ${top} ${width} ${height}`}
-            style={{ maxWidth: width * 1.3 }}
-            role="group"
-            aria-label={`${plural(boxes.length, "node type")}, ${plural(arrows.length, "relationship type")}`}
-        >
-            <defs>
-                <marker id="head" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7" orient="auto">
-                    <path d="M0 1 7 4 0 7z" />
-                </marker>
-            </defs>
-            {arrows.map((arrow) => (
-                <g
-                    key={arrow.name}
-                    className={arrow.name === chosen ? "arrow chosen" : "arrow"}
-                    onClick={() => choose(arrow.name)}
-                >
-                    <path d={arrow.path} markerEnd="url(#head)" />
-                    <text x={arrow.x} y={arrow.y + 4}>
-                        {schema.edges.find((each) => each.name === arrow.name)?.relationshipType}
-                    </text>
-                </g>
-            ))}
-            {boxes.map((box) => (
-                <g
-                    key={box.name}
-                    className={`box ${hue(schema, box.name)}${box.name === chosen ? " chosen" : ""}`}
-                    transform={`translate(${box.x} ${box.y})`}
-                    onClick={() => choose(box.name)}
-                >
-                    <rect x={-box.width / 2} y={-BOX_HEIGHT / 2} width={box.width} height={BOX_HEIGHT} rx="9" />
-                    <circle cx={-box.width / 2 + 16} cy="-6" r="4.5" />
-                    <text x={-box.width / 2 + 27} y="-2">
-                        {box.name}
-                    </text>
-                    <text className="rows" x={-box.width / 2 + 27} y="14">
-                        {count(schema.counts?.[box.name] ?? 0)}
-                    </text>
-                </g>
-            ))}
-        </svg>
-    );
-}
 
 function TypeDetails({
     schema,

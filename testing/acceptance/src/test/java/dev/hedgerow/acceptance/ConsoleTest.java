@@ -133,6 +133,12 @@ final class ConsoleTest {
 
     @Test
     @SystemTier
+    void historyOfAGraphWithManyTypesWorksInABrowser() throws IOException {
+        assertThat(run("music.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @SystemTier
     void reviewWorksInABrowser() throws IOException {
         assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
     }
