@@ -1,6 +1,10 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.parser.CypherParser;
 import dev.hedgerow.cypher.plan.QueryPlanner;
@@ -13,6 +17,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
@@ -59,6 +64,55 @@ public final class Cypher {
         var deadline = environment.clock().deadline(PREPARATION);
         return CypherParser.parameters(
                 text, new Budget(environment.clock(), deadline, Long.MAX_VALUE));
+    }
+
+    /**
+     * The variables of an expression whose value depends on nothing else.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if the text is not one
+     *     expression, or if it uses the graph, parameters, the present time or random numbers
+     */
+    public Set<String> variables(String expression) {
+        var budget =
+                new Budget(
+                        environment.clock(),
+                        environment.clock().deadline(PREPARATION),
+                        Long.MAX_VALUE);
+        Query query = CypherParser.parse("RETURN " + expression + "\nAS value", budget);
+        if (query.parts().size() != 1
+                || query.parts().getFirst().clauses().size() != 1
+                || !(query.parts().getFirst().clauses().getFirst()
+                        instanceof Clause.Return(Projection only))
+                || only.items().size() != 1
+                || only.all()
+                || only.distinct()) {
+            throw CypherError.UNSUPPORTED.at(Position.START, "This is not one expression.");
+        }
+        Expression parsed = only.items().getFirst().expression();
+        if (ExpressionTree.contains(parsed, Cypher::isImpure)) {
+            throw CypherError.UNSUPPORTED.at(
+                    Position.START,
+                    "The value must not depend on other rows, parameters, the present time or chance.");
+        }
+        return ExpressionTree.outerVariables(parsed);
+    }
+
+    private static boolean isImpure(Expression part) {
+        return switch (part) {
+            case Expression.Parameter _,
+                    Expression.Subquery _,
+                    Expression.PatternComprehension _,
+                    Expression.CountAll _ ->
+                    true;
+            case Expression.FunctionCall call -> isImpure(call.name(), call.arguments().size());
+            default -> false;
+        };
+    }
+
+    private static boolean isImpure(String function, int arguments) {
+        return function.matches("rand|randomuuid|timestamp|.*\\.(realtime|statement|transaction)")
+                || (arguments == 0 && function.matches("date|(local)?(date)?time"))
+                || (arguments == 1 && function.endsWith(".truncate"));
     }
 
     /**

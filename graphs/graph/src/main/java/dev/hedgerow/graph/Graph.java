@@ -5,12 +5,12 @@ import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.index.SchemaMigration;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
 import dev.hedgerow.graph.merge.Merger;
 import dev.hedgerow.graph.merge.MissingCommits;
 import dev.hedgerow.graph.merge.Restoration;
+import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -20,7 +20,6 @@ import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -88,22 +87,26 @@ public final class Graph {
     }
 
     /**
-     * Plans the migration of a branch to another schema, or lists why it is impossible. Changes
-     * nothing. A plan without steps means that the branch has the schema already.
+     * Plans the migration of a branch to another schema. Changes nothing. A plan without steps
+     * means that the branch has the schema already.
+     *
+     * @param rowsMax the number of rows that are searched for obstacles
+     * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID for an invalid conversion
      */
-    public SchemaPlan planSchema(String branch, Schema requested) {
-        return schemas.plan(branch, requested);
+    public SchemaMigrationResult.Preview planSchema(String branch, Schema requested, long rowsMax) {
+        return schemas.assess(branch, requested, rowsMax);
     }
 
     /**
-     * Migrates a branch to another schema, as one small commit of the caller's transaction. The
-     * caller then calls {@link #fillIndexes} and {@link #dropIndexEntries}. A type or property that
-     * another branch has added in the same way gets the same number, so that the branches can be
-     * merged.
+     * Migrates a branch to another schema, as one small commit of the caller's transaction. If rows
+     * must be checked or converted first, the schema only becomes pending. The caller then calls
+     * {@link #completeSchema}, {@link #fillIndexes} and {@link #dropIndexEntries}. A type or
+     * property that another branch has added in the same way gets the same number, so that the
+     * branches can be merged.
      *
      * @param ifVersion the branch must follow this version
-     * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID with every reason why the
-     *     migration is impossible; PRECONDITION_FAILED
+     * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID; PRECONDITION_FAILED; LOCKED
+     *     during a large load
      */
     public SchemaMigrationResult changeSchema(
             Transaction tx,
@@ -112,6 +115,24 @@ public final class Graph {
             Optional<Integer> ifVersion,
             String actor) {
         return schemas.change(tx, branch, requested, ifVersion, actor);
+    }
+
+    /**
+     * Checks and converts the stored rows for a pending version, and commits it. It continues where
+     * an earlier call was interrupted, and does nothing if the version was committed. Writers
+     * continue, except while rows get new keys.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID with rows that prevent it;
+     *     WRONG_STATE if it was abandoned
+     */
+    public void completeSchema(
+            String branch, int version, String actor, SchemaMigrationResult.Progress progress) {
+        schemas.complete(branch, version, actor, progress);
+    }
+
+    /** Gives up a version if it is still pending, so that writers no longer obey it. */
+    public void abandonSchema(String branch, int version) {
+        schemas.abandon(branch, version);
     }
 
     /**
@@ -138,7 +159,7 @@ public final class Graph {
 
     /** The rules with index entries that a version of the schema has, and another one does not. */
     public List<SchemaMigrationResult.Dropped> droppedRules(int before, int after) {
-        return before == after ? List.of() : schemas.droppedRules(before, after);
+        return before == after ? List.of() : SchemaMigration.dropped(schema(before), schema(after));
     }
 
     /**
@@ -340,8 +361,9 @@ public final class Graph {
 
     /**
      * Restores the nodes and edges that a branch had earlier, as one commit. They get the same keys
-     * and generated ids. The branch keeps its schema and its history. If the changes do not fit
-     * into one transaction, other writers of the branch get LOCKED meanwhile.
+     * and generated ids. The branch keeps its history, and its schema if that has only grown since;
+     * otherwise the earlier schema returns too. If the changes do not fit into one transaction,
+     * other writers of the branch get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; COMMIT_NOT_FOUND;
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;

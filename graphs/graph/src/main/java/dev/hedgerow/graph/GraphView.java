@@ -24,7 +24,6 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
-import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -89,7 +88,8 @@ public final class GraphView implements AutoCloseable {
     /**
      * How far this view is from a commit of any branch, earlier or later. Reads only the log.
      *
-     * @return empty if the cost is above {@code max}, or if the branch of the commit was deleted
+     * @return empty if the cost is above {@code max}, if the branch of the commit was deleted, or
+     *     if a schema change makes rows differ that the log does not list
      */
     public Optional<Commit.Distance> distanceFrom(Commit.Lineage other, long max) {
         return new CommitPath(context, other, open, lineage()).distance(max);
@@ -258,11 +258,7 @@ public final class GraphView implements AutoCloseable {
 
     /** The number of nodes or edges of the type. Costs one read. */
     public long count(EntityType type) {
-        // every layer has a counter for its own inserts and deletes
-        return branchOverlay.layers().stream()
-                .flatMap(layer -> layer.reader().get(layer.space().count(type.number())).stream())
-                .mapToLong(Transaction::counter)
-                .sum();
+        return branchOverlay.count(type);
     }
 
     /**

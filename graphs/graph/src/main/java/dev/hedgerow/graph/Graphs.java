@@ -17,8 +17,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, finds, renames and deletes graphs. A name is unique in its tenant, and an id is never
@@ -42,14 +46,24 @@ public final class Graphs {
     private final Environment environment;
     private final Ids ids;
     private final LoadRequest.Limits loads;
-    private final SchemaVersions schemas = new SchemaVersions();
+    private final SchemaVersions schemas;
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
         this(store, environment, LoadRequest.Limits.temporary());
     }
 
+    /** A catalog whose schema changes can cast values, but not compute them. */
     public Graphs(Store store, Environment environment, LoadRequest.Limits loads) {
+        this(store, environment, loads, Expressions.NONE);
+    }
+
+    public Graphs(
+            Store store,
+            Environment environment,
+            LoadRequest.Limits loads,
+            Expressions expressions) {
+        this.schemas = new SchemaVersions(expressions);
         this.loads = loads;
         this.store = store;
         this.environment = environment.withTime(store::time);
@@ -129,6 +143,11 @@ public final class Graphs {
 
     private Graph open(GraphId id, CatalogEntry entry) {
         return new Graph(new GraphContext(id, store, environment, schemas, loads), entry);
+    }
+
+    /** The number of stored rows that this node has checked or converted for schema changes. */
+    public long migratedRows() {
+        return schemas.backfilled().sum();
     }
 
     /** The catalog entry of the graph; fails like {@link #open}. */
@@ -309,4 +328,30 @@ public final class Graphs {
      */
     public record CreateGraph(
             String tenant, String name, String schema, String source, String actor) {}
+
+    /** Compiles the expressions of {@code @convert}. The query engine is a layer above this one. */
+    @FunctionalInterface
+    public interface Expressions {
+        Expressions NONE =
+                (text, _, _) -> {
+                    throw HedgerowException.of(
+                            Failure.SCHEMA_INVALID,
+                            "There is no query engine for the expression " + text);
+                };
+
+        /**
+         * @param input the type whose properties are the variables
+         * @param result the property that gets the value
+         * @throws HedgerowException SCHEMA_INVALID unless the value depends only on these variables
+         */
+        Expression compile(String text, EntityType input, Property result);
+    }
+
+    /** A pure function of some properties of a row. Thread-safe. */
+    public interface Expression {
+        List<Property> inputs();
+
+        /** The value for a typed value or null of each input. It can be null for any property. */
+        Values.Outcome evaluate(List<@Nullable Object> values);
+    }
 }

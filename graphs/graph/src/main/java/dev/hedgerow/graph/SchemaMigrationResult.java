@@ -1,12 +1,14 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.SchemaStep;
 import java.util.List;
 
 /**
  * The result of a schema migration.
  *
  * @param before the version that the branch followed
- * @param version the version that it follows now; the same if nothing changed
+ * @param version the version that it follows now, or that is pending; the same if nothing changed
  * @param steps the executed steps, one line for each
  * @param dropped rules whose index entries must be removed
  */
@@ -25,6 +27,33 @@ public record SchemaMigrationResult(
      * @param unique whether it was {@code @unique}, else {@code @index}
      */
     public record Dropped(int type, int constraint, boolean unique) {}
+
+    /**
+     * A migration that was not made.
+     *
+     * @param version the version that the branch follows
+     * @param result the version after the steps
+     */
+    public record Preview(int version, int result, List<Assessment> steps) {}
+
+    /**
+     * What a step would do to the stored rows.
+     *
+     * @param rows the number of rows that it reads, rewrites or hides
+     * @param obstacles the number of problems that prevent it
+     * @param first the first of them
+     * @param complete whether all its rows were searched for obstacles
+     */
+    public record Assessment(
+            SchemaStep step, long rows, long obstacles, List<Violation> first, boolean complete) {
+        public static final int LISTED_MAX = 20;
+    }
+
+    /** Receives the progress of a migration. An exception from it interrupts the migration. */
+    @FunctionalInterface
+    public interface Progress {
+        void at(long rows, long total);
+    }
 
     /** Whether the version has changed. */
     public boolean changed() {

@@ -34,17 +34,21 @@
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (ancestor's number, its name, up to which stamp …),
- *                                            whether it is protected, allows self-merges, is private
+ *                                            whether it is protected, allows self-merges, is private,
+ *                                            pending schema version or 0
  * graph 'bc'                                 number of the next branch
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
  * graph 't'                                  home of idempotency keys
- * graph branch 'n' type key…                 node: byte 01, then the row's tuple
+ * graph branch 'n' type key…                 node: byte 01, then the row's tuple; or byte 02, and the
+ *                                            tuple ends with the commit that a backfill preserves
  * graph branch 'e' type (from) (to) key…     edge: the same
  * graph branch 'i' type (to) (from) key…     byte 01
  * graph branch 'u' type constraint values…   key of the node, or from, to and key of the edge
  * graph branch 'x' type index values… (key)  byte 01; the key is that of the row within its type
  * graph branch 'y' type index                true, or false and the key of the last row entered
+ * graph branch 'p' 0                         progress of the backfill for the pending schema
+ * graph branch 'q'                           counter: the millisecond until which that backfill waits
  * graph branch 'c' type                      counter: nodes or edges more than below
  * graph branch 'h'                           stamp of the newest commit
  * graph branch 'l' stamp                     actor, message, merge parent or null, schema version,

@@ -18,6 +18,7 @@ public record Annotation(String name, Optional<Object> argument, Map<String, Obj
     public static final String RENAME_FROM = "rename_from";
     public static final String INSTRUCTION = "instruction";
     public static final String EMBED = "embed";
+    public static final String CONVERT = "convert";
 
     public Annotation {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));

@@ -40,6 +40,11 @@ public record Property(
         return Annotation.text(annotations, Annotation.RENAME_FROM);
     }
 
+    /** The Cypher expression of {@code @convert}. */
+    public Optional<String> convertedBy() {
+        return Annotation.text(annotations, Annotation.CONVERT);
+    }
+
     /** How a merge resolves the property if both sides changed it. */
     public MergePolicy merge() {
         return Annotation.text(annotations, "merge")

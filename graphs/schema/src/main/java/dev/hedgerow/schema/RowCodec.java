@@ -9,17 +9,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes stored rows of one type. Thread-safe. */
 public final class RowCodec {
-    private final RowDefinition shape;
+
     private final List<Property> filled;
     private final List<Property> byNumber;
 
     public RowCodec(RowDefinition shape) {
-        this.shape = shape;
+
         this.byNumber =
                 shape.properties().stream()
                         .sorted(Comparator.comparingInt(Property::number))
@@ -35,7 +34,6 @@ public final class RowCodec {
      */
     public Tuple encode(Map<Integer, ? extends @Nullable Object> values) {
         List<@Nullable Object> elements = new ArrayList<>(2 * values.size());
-        int known = 0;
         for (Property property : byNumber) {
             int number = property.number();
             Object value = values.get(number);
@@ -46,34 +44,14 @@ public final class RowCodec {
                 elements.add(number);
                 elements.add(null);
             }
-            known += value != null || values.containsKey(number) ? 1 : 0;
         }
-        return known == values.size() ? Tuple.ofAll(elements) : encodeUnknown(values);
-    }
-
-    /** Encodes values of which some belong to properties that the type does not have. */
-    private Tuple encodeUnknown(Map<Integer, ? extends @Nullable Object> values) {
-        var sorted = new TreeMap<Integer, @Nullable Object>(values);
-        for (Property property : filled) {
-            sorted.putIfAbsent(property.number(), null);
-        }
-        List<@Nullable Object> elements = new ArrayList<>(2 * sorted.size());
-        sorted.forEach((number, value) -> {
-            if (value != null) {
-                elements.add(number);
-                elements.add(TupleConverter.element(value));
-            } else if (shape.find(number).flatMap(Property::filler).isPresent()) {
-                elements.add(number);
-                elements.add(null);
-            }
-        });
         return Tuple.ofAll(elements);
     }
 
     /**
      * Decodes the values by number, without nulls; must not be modified. A property that was added
-     * after the row was written has its filler. Properties that the type does not have keep their
-     * stored element, and can be encoded again.
+     * after the row was written has its filler. Values of properties that the type does not have
+     * are left out: they were dropped, or their conversion is not committed yet.
      */
     public Map<Integer, Object> decode(Tuple stored) {
         int pairs = stored.size() / 2;
@@ -100,13 +78,11 @@ public final class RowCodec {
                 known++;
             }
             Object element = stored.get(2 * i + 1);
-            if (element != null) {
-                boolean isKnown = known < byNumber.size() && byNumber.get(known).number() == number;
+            if (element != null
+                    && known < byNumber.size()
+                    && byNumber.get(known).number() == number) {
                 numbers[count] = Math.toIntExact(number);
-                values[count++] =
-                        isKnown
-                                ? TupleConverter.value(byNumber.get(known).type(), element)
-                                : element;
+                values[count++] = TupleConverter.value(byNumber.get(known).type(), element);
             }
         }
         for (; filler < filled.size(); filler++) {

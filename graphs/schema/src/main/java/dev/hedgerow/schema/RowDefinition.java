@@ -1,16 +1,25 @@
 package dev.hedgerow.schema;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The properties and rules of a node or edge type. It is created once with its schema. */
 public final class RowDefinition {
+    /**
+     * Among the conversions, the copy of all rows from a type with another key, which it replaces.
+     */
+    public static final int ROWS = 0;
+
     private final List<Property> properties;
     private final List<Property> key;
     private final List<Constraint> constraints;
     private final NextNumbers next;
+    private final Map<Integer, Conversion> conversions;
     private final Map<String, Property> byName = new LinkedHashMap<>();
     private final Map<Integer, Property> byNumber = new LinkedHashMap<>();
 
@@ -26,6 +35,26 @@ public final class RowDefinition {
     }
 
     /**
+     * How the first values of a property were computed. A converted property has a new number, so a
+     * number always has one meaning, and rows of older branches can be converted later.
+     *
+     * @param from the version of the schema whose rows are the input
+     * @param replaces the number of the property in that version; 0 for a new property
+     * @param expression in Cypher, over the properties of that version; empty for a cast
+     */
+    public record Conversion(int from, int replaces, Optional<String> expression) {}
+
+    /** A definition without converted properties. */
+    public RowDefinition(
+            List<Property> properties,
+            List<Integer> key,
+            List<Constraint> constraints,
+            NextNumbers next) {
+        this(properties, key, constraints, next, Map.of());
+    }
+
+    /**
+     * @param conversions by number of the property; those of other properties are left out
      * @param properties with those of interfaces, in the order of the schema
      * @param key numbers of properties, in the order of the key
      */
@@ -33,7 +62,8 @@ public final class RowDefinition {
             List<Property> properties,
             List<Integer> key,
             List<Constraint> constraints,
-            NextNumbers next) {
+            NextNumbers next,
+            Map<Integer, Conversion> conversions) {
         this.properties = List.copyOf(properties);
         this.constraints = List.copyOf(constraints);
         this.next = next;
@@ -42,6 +72,9 @@ public final class RowDefinition {
             byNumber.put(property.number(), property);
         }
         this.key = key.stream().map(this::property).toList();
+        var own = new TreeMap<>(conversions);
+        own.keySet().removeIf(number -> number != ROWS && !byNumber.containsKey(number));
+        this.conversions = Collections.unmodifiableMap(own);
     }
 
     public List<Property> properties() {
@@ -59,6 +92,19 @@ public final class RowDefinition {
 
     public NextNumbers next() {
         return next;
+    }
+
+    /** The conversions by number of the property that they gave values. */
+    public Map<Integer, Conversion> conversions() {
+        return conversions;
+    }
+
+    /** The same definition for a copy of the rows of another type. */
+    public RowDefinition copiedFrom(int version, int type) {
+        var all = new HashMap<>(conversions);
+        all.put(ROWS, new Conversion(version, type, Optional.empty()));
+        return new RowDefinition(
+                properties, key.stream().map(Property::number).toList(), constraints, next, all);
     }
 
     public Optional<Property> property(String name) {

@@ -1,6 +1,8 @@
 package dev.hedgerow.schema;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** One step of a schema migration. It prints as a line of the plan. */
@@ -12,10 +14,62 @@ public sealed interface SchemaStep {
         REMOVE
     }
 
+    /** What a step needs before its commit, and what it does to stored values. */
+    enum Category {
+        /** One commit. */
+        ADDITIVE,
+        /** Stored rows are validated first. */
+        CHECKED,
+        /** Stored rows are rewritten first. */
+        CONVERTING,
+        /** One commit, after which only earlier commits have the values. */
+        SOFT_DROP;
+
+        public boolean readsRows() {
+            return this == CHECKED || this == CONVERTING;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    default Category category() {
+        return switch (this) {
+            case DropType _, DropProperty _ -> Category.SOFT_DROP;
+            case ConvertProperty _, ChangeKey _ -> Category.CONVERTING;
+            case NarrowProperty _,
+                    RequireValue _,
+                    CheckRule _,
+                    TightenCardinality _,
+                    RemoveEnds _ ->
+                    Category.CHECKED;
+            default -> Category.ADDITIVE;
+        };
+    }
+
+    /** The type whose stored rows the step reads, rewrites or hides; empty for an additive step. */
+    default Optional<EntityType> subject() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case DropType step -> step.type();
+                    case DropProperty step -> step.type();
+                    case ConvertProperty step -> step.type();
+                    case ChangeKey step -> step.before();
+                    case NarrowProperty step -> step.type();
+                    case RequireValue step -> step.type();
+                    case CheckRule step -> step.type();
+                    case TightenCardinality step -> step.type().end(step.outgoing());
+                    case RemoveEnds step -> step.type();
+                    default -> null;
+                });
+    }
+
     default Kind kind() {
         return switch (this) {
-            case AddType _, AddProperty _, AddIndex _, AddRule _ -> Kind.ADD;
-            case DropType _, DropProperty _, DropConstraint _ -> Kind.REMOVE;
+            case AddType _, AddProperty _, AddIndex _, AddRule _, CheckRule _ -> Kind.ADD;
+            case DropType _, DropProperty _, DropConstraint _, RemoveEnds _ -> Kind.REMOVE;
             default -> Kind.CHANGE;
         };
     }
@@ -30,14 +84,15 @@ public sealed interface SchemaStep {
             case ChangeRowName _ ->
                     "Queries stay as they are. Rows, changes and counts have the new name.";
             case ChangeEnds _ -> "Existing rows and queries stay as they are.";
-            case DropType _ -> "Its rows are deleted. Queries with its name fail.";
+            case DropType _ -> "Only earlier commits have its rows. Queries with its name fail.";
             case AddProperty(_, Property property) ->
                     property.filler().isPresent()
                             ? "Existing rows get its default."
                             : "Existing rows have null.";
             case RenameProperty(_, Property before, _) ->
                     "Its values stay. Queries with the name %s fail.".formatted(before.name());
-            case DropProperty _ -> "Its values can no longer be read. Queries with its name fail.";
+            case DropProperty _ ->
+                    "Only earlier commits have its values. Queries with its name fail.";
             case WidenProperty _ -> "Existing values stay as they are.";
             case AllowNull _ -> "Existing rows stay as they are. Queries can find null.";
             case ChangeDefault _ -> "Existing rows stay as they are.";
@@ -50,6 +105,12 @@ public sealed interface SchemaStep {
                     "Queries and checks with the names of these interfaces find other nodes.";
             case ChangeNotes _ -> "Existing rows stay as they are.";
             case ReorderProperties _ -> "Existing rows and queries stay as they are.";
+            case NarrowProperty _, RequireValue _, CheckRule _, TightenCardinality _ ->
+                    "Existing rows are checked. Commits check it.";
+            case AbandonChange _ -> "Commits no longer check its rules.";
+            case RemoveEnds _ -> "There must be no such edges.";
+            case ConvertProperty _ -> "Every row gets a computed value.";
+            case ChangeKey _ -> "Every row gets a new identity, and its history begins again.";
             case AddRule _ -> "Commits check it. No existing row has a value for it.";
         };
     }
@@ -90,7 +151,7 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Drops a type with its rows. */
+    /** Drops a type. Its rows stay stored, and earlier commits show them. */
     record DropType(EntityType type) implements SchemaStep {
         @Override
         public String toString() {
@@ -131,6 +192,102 @@ public sealed interface SchemaStep {
         @Override
         public String toString() {
             return "widen " + type.name() + "." + property + ", before " + before;
+        }
+    }
+
+    /** Changes a property to a type with fewer values in the same stored form. */
+    record NarrowProperty(EntityType type, Property property, ValueType before)
+            implements SchemaStep {
+        @Override
+        public String toString() {
+            return "narrow " + type.name() + "." + property + ", before " + before;
+        }
+    }
+
+    /** Forbids null for a property. */
+    record RequireValue(EntityType type, Property property) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "require a value in " + type.name() + "." + property.name();
+        }
+    }
+
+    /**
+     * Computes the values of a property, which gets a new number.
+     *
+     * @param before the property that it replaces
+     * @param expression in Cypher; empty for a cast
+     */
+    record ConvertProperty(
+            EntityType type,
+            Optional<Property> before,
+            Property property,
+            Optional<String> expression)
+            implements SchemaStep {
+        @Override
+        public String toString() {
+            return (before.isPresent() ? "convert " : "add ")
+                    + type.name()
+                    + "."
+                    + property
+                    + before.map(old -> ", before " + old.type()).orElse("")
+                    + expression.map(text -> ", computed as " + text).orElse("");
+        }
+    }
+
+    /**
+     * Adds a rule that stored rows can violate.
+     *
+     * @param words the rule as text
+     */
+    record CheckRule(EntityType type, Constraint constraint, String words) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "add " + words;
+        }
+    }
+
+    /** Limits the number of edges that leave ({@code outgoing}) or enter a node. */
+    record TightenCardinality(EdgeType type, boolean outgoing) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "allow %s %s edges of %s at each %s"
+                    .formatted(
+                            type.cardinality(outgoing),
+                            outgoing ? "outgoing" : "incoming",
+                            type.name(),
+                            type.end(outgoing).name());
+        }
+    }
+
+    /** Removes a pair of ends from a relationship type that stays. */
+    record RemoveEnds(EdgeType type) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "remove the ends %s -> %s from %s"
+                    .formatted(type.from().name(), type.to().name(), type.declaredName());
+        }
+    }
+
+    /** Copies the rows to a type with a new number, because their key or that of an end changes. */
+    record ChangeKey(EntityType before, EntityType after) implements SchemaStep {
+        @Override
+        public String toString() {
+            List<String> key = after.key().stream().map(Property::name).toList();
+            return after instanceof EdgeType
+                    ? "give the edges of %s new keys".formatted(after.name())
+                    : "change the key of %s to %s"
+                            .formatted(
+                                    after.name(),
+                                    key.isEmpty() ? "generated ids" : String.join(", ", key));
+        }
+    }
+
+    /** Ends a change of the branch that was begun and not committed. */
+    record AbandonChange(int version) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "abandon the unfinished change to version " + version;
         }
     }
 

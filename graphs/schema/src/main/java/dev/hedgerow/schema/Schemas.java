@@ -3,12 +3,14 @@ package dev.hedgerow.schema;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.Printer;
 import dev.hedgerow.schema.language.SchemaCodec;
 import dev.hedgerow.schema.language.SchemaCompiler;
 import dev.hedgerow.schema.language.SchemaDiff;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
+import java.util.Set;
 
 /** Compiles, stores and compares schemas. */
 public final class Schemas {
@@ -68,12 +70,7 @@ public final class Schemas {
      * @param requested from {@link #parse}
      */
     public static SchemaPlan evolve(Schema current, Schema requested) {
-        return evolve(current, requested, SchemaPlan.Drops.REFUSED);
-    }
-
-    /** {@link #evolve(Schema, Schema)}, which can drop types and properties if that is allowed. */
-    public static SchemaPlan evolve(Schema current, Schema requested, SchemaPlan.Drops drops) {
-        return SchemaDiff.plan(current, requested, List.of(current), drops);
+        return evolve(current, requested, List.of(current), Set.of(current.version()));
     }
 
     /**
@@ -81,9 +78,22 @@ public final class Schemas {
      *
      * @param versions every schema of the graph, oldest first. A new part gets the number of an
      *     equal part of theirs, or an unused one.
+     * @param ancestors the versions that the current one was made from. Rows can still have values
+     *     of their dropped parts, so these numbers are not used again.
      */
-    public static SchemaPlan evolve(Schema current, Schema requested, List<Schema> versions) {
-        return SchemaDiff.plan(current, requested, versions, SchemaPlan.Drops.REFUSED);
+    public static SchemaPlan evolve(
+            Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
+        return SchemaDiff.plan(current, requested, versions, ancestors);
+    }
+
+    /**
+     * A new version with the types and properties of an earlier one. Rules that the current version
+     * does not have get new numbers, because their old index entries were not maintained.
+     *
+     * @param versions every schema of the graph
+     */
+    public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
+        return PartNumbers.restored(earlier, current, versions);
     }
 
     /**

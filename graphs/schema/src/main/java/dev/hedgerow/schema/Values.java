@@ -3,6 +3,12 @@ package dev.hedgerow.schema;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.JsonEncoder;
 import dev.hedgerow.schema.value.ValueParser;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses single values and converts them to JSON. {@link ValueType} lists their Java types. */
@@ -37,5 +43,42 @@ public final class Values {
      */
     public static @Nullable Object toJson(@Nullable Object value, boolean safe) {
         return JsonEncoder.of(value, safe);
+    }
+
+    /**
+     * Casts a typed value to the type of a property, as a load would read its exported form. Any
+     * value can become text, and a single value a list. Text may have spaces around it if it
+     * becomes something else. Nothing is rounded or cut, except to the nearest float.
+     */
+    public static Outcome cast(Property property, Object value, String place) {
+        return typed(property, raw(property.type(), value), place);
+    }
+
+    private static @Nullable Object raw(ValueType to, Object value) {
+        Object json = toJson(value, false);
+        if (to instanceof ValueType.ListOf(ValueType element)) {
+            if (value instanceof List<?> list) {
+                return list.stream().<@Nullable Object>map(each -> raw(element, each)).toList();
+            }
+            boolean isList =
+                    json instanceof List<?>
+                            || (json instanceof String text && text.startsWith("["));
+            return isList ? json : Collections.singletonList(raw(element, value));
+        }
+        if (to == ValueType.Scalar.STRING || to instanceof ValueType.Enumeration) {
+            return json instanceof String ? json : JsonEncoder.text(value);
+        }
+        return switch (value) {
+            case String text when to != ValueType.Scalar.JSON -> text.strip();
+            case Boolean truth when to.isNumber() -> truth ? 1L : 0L;
+            case Long number when to == ValueType.Scalar.BOOL && (number == 0 || number == 1) ->
+                    number == 1;
+            case LocalDate day when to == ValueType.Scalar.DATE_TIME -> day + "T00:00:00Z";
+            case Instant time
+                    when to == ValueType.Scalar.DATE
+                            && time.truncatedTo(ChronoUnit.DAYS).equals(time) ->
+                    LocalDate.ofInstant(time, ZoneOffset.UTC).toString();
+            default -> json;
+        };
     }
 }

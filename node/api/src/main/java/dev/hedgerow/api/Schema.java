@@ -61,7 +61,8 @@ public record Schema(
      * @param version the version that the branch follows
      * @param result the version after the migration
      * @param steps the steps of the migration. Empty if nothing changes.
-     * @param refusals the reasons why the migration is impossible
+     * @param details what the steps do to stored rows. Empty after a request to apply it.
+     * @param refusals the first rows that prevent each step
      * @param operation executes the migration, after a request to apply it
      */
     @SchemaName("SchemaPlan")
@@ -71,8 +72,27 @@ public record Schema(
             long version,
             long result,
             List<String> steps,
+            List<Step> details,
             List<Violation> refusals,
             Optional<Operation> operation) {}
+
+    /**
+     * One step of a migration.
+     *
+     * @param step its line in {@code steps}
+     * @param category {@code checked} and {@code converting} steps read all rows first. After a
+     *     {@code soft drop}, only earlier commits have the values.
+     * @param rows the number of rows that it reads, rewrites or hides
+     * @param obstacles the number of problems that prevent it
+     * @param complete false if there were too many rows to search all for obstacles
+     */
+    @SchemaName("SchemaPlanStep")
+    public record Step(
+            String step,
+            @Constraint(oneOf = {"additive", "checked", "converting", "soft drop"}) String category,
+            long rows,
+            long obstacles,
+            boolean complete) {}
 
     /**
      * The graphs with the same plan. Without steps and refusals, they have the schema already.

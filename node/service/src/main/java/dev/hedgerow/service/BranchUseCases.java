@@ -193,14 +193,17 @@ public final class BranchUseCases {
     public RowUseCases.NamedResult restore(
             Principal principal, String graph, Restore restore, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "restore", graph, restore.branch());
-        return new RowUseCases.NamedResult(
-                open.entry().name(),
-                restore.branch(),
+        int before = open.schema(restore.branch()).version();
+        var restored =
                 serviceDependencies
                         .charged(
                                 principal,
                                 () -> open.restore(request(principal, restore), progress))
-                        .orThrow());
+                        .orThrow();
+        if (open.schema(restore.branch()).version() != before) {
+            open.fillIndexes(restore.branch(), _ -> {});
+        }
+        return new RowUseCases.NamedResult(open.entry().name(), restore.branch(), restored);
     }
 
     /** Previews a restore. Writes nothing. */

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -12,8 +13,6 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
-import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -31,6 +30,12 @@ import java.util.Optional;
 /** Shows, plans and applies schemas of graphs. */
 public final class SchemaUseCases {
     private static final String CHANGE_MANY = "change the schema of many graphs";
+
+    /** The rows that a plan searches for obstacles; it also has a time limit. */
+    private static final long PLANNED_ROWS = 10_000_000;
+
+    /** The same before an operation, which checks all rows anyway, and for each of many graphs. */
+    private static final long SAMPLED_ROWS = 10_000;
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
@@ -87,7 +92,7 @@ public final class SchemaUseCases {
      * @param version the version that the branch follows
      * @param result the version after the migration; the same if nothing changes
      * @param steps in order; empty if nothing changes
-     * @param refusals the reasons why the migration is impossible
+     * @param details of each step that changes the schema; empty after a request to apply it
      */
     public record PlannedMigration(
             String graph,
@@ -95,10 +100,15 @@ public final class SchemaUseCases {
             int version,
             int result,
             List<String> steps,
-            List<Violation> refusals) {
+            List<SchemaMigrationResult.Assessment> details) {
         public PlannedMigration {
             steps = List.copyOf(steps);
-            refusals = List.copyOf(refusals);
+            details = List.copyOf(details);
+        }
+
+        /** The first rows that prevent each step. */
+        public List<Violation> refusals() {
+            return details.stream().flatMap(step -> step.first().stream()).toList();
         }
     }
 
@@ -135,35 +145,33 @@ public final class SchemaUseCases {
      */
     public PlannedMigration plan(Principal principal, String graph, SchemaRequest requested) {
         return plan(
-                authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph), requested);
+                authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph),
+                requested,
+                PLANNED_ROWS);
     }
 
-    private PlannedMigration plan(Graph graph, SchemaRequest requested) {
-        Schema schema = Schemas.parse(requested.file(), requested.text());
-        int version = graph.branch(requested.branch()).schemaVersion();
-        String name = graph.entry().name();
-        return switch (graph.planSchema(requested.branch(), schema)) {
-            case SchemaPlan.Ready(Schema result, List<SchemaStep> steps) ->
-                    new PlannedMigration(
-                            name,
-                            requested.branch(),
-                            version,
-                            result.version(),
-                            steps(graph, requested.branch(), steps),
-                            List.of());
-            case SchemaPlan.Refused(List<Violation> violations) ->
-                    new PlannedMigration(
-                            name, requested.branch(), version, version, List.of(), violations);
-        };
+    private PlannedMigration plan(Graph graph, SchemaRequest requested, long rowsMax) {
+        var preview =
+                graph.planSchema(
+                        requested.branch(),
+                        Schemas.parse(requested.file(), requested.text()),
+                        rowsMax);
+        return new PlannedMigration(
+                graph.entry().name(),
+                requested.branch(),
+                preview.version(),
+                preview.result(),
+                steps(graph, requested.branch(), preview),
+                preview.steps());
     }
 
-    private List<String> steps(Graph graph, String branch, List<SchemaStep> steps) {
-        if (!steps.isEmpty()) {
-            return steps.stream().map(SchemaStep::toString).toList();
+    private List<String> steps(Graph graph, String branch, SchemaMigrationResult.Preview preview) {
+        if (!preview.steps().isEmpty()) {
+            return preview.steps().stream().map(each -> each.step().toString()).toList();
         }
         try (var now = serviceDependencies.store().snapshot()) {
             return unfinished
-                    .find(now, applySchema, graph.id().value(), branch)
+                    .find(now, applySchema, graph.id().value(), branch, preview.version())
                     .map(change -> "complete the change to version " + change.version())
                     .stream()
                     .toList();
@@ -179,7 +187,10 @@ public final class SchemaUseCases {
             Principal principal, CatalogEntry graph, String text, String file) {
         var requested =
                 new SchemaRequest(Branch.MAIN, text, file, Optional.empty(), Optional.empty());
-        return plan(principal, graph.id().value(), requested);
+        return plan(
+                authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph.id().value()),
+                requested,
+                SAMPLED_ROWS);
     }
 
     /**
@@ -240,7 +251,7 @@ public final class SchemaUseCases {
 
     private StartedMigration begin(
             Transaction tx, Principal principal, Graph open, SchemaRequest requested) {
-        PlannedMigration plannedMigration = plan(open, requested);
+        PlannedMigration plannedMigration = plan(open, requested, SAMPLED_ROWS);
         if (!plannedMigration.refusals().isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
@@ -274,7 +285,7 @@ public final class SchemaUseCases {
         lines.add(startedMigration.operation().map(OperationId::value).orElse(""));
         lines.add(Integer.toString(startedMigration.planned().version()));
         lines.add(Integer.toString(startedMigration.planned().result()));
-        lines.addAll(startedMigration.planned().steps());
+        startedMigration.planned().steps().forEach(step -> lines.add(step.replaceAll("\\R", " ")));
         return String.join("\n", lines);
     }
 

@@ -252,6 +252,8 @@ public final class SchemaCommands {
         String where = "%s@%s".formatted(plan.graph(), plan.branch());
         if (!plan.refusals().isEmpty()) {
             session.print("%s cannot be migrated to this schema:".formatted(where));
+            plan.details().forEach(step -> session.print("  " + text(step)));
+            session.print("These rows prevent it:");
             for (Violation refusal : plan.refusals()) {
                 session.print("  " + refusal);
             }
@@ -262,7 +264,25 @@ public final class SchemaCommands {
         } else {
             session.print(
                     "%s, schema version %d to %d:".formatted(where, plan.version(), plan.result()));
-            plan.steps().forEach(step -> session.print("  " + step));
+            (plan.details().isEmpty()
+                            ? plan.steps().stream()
+                            : plan.details().stream().map(SchemaCommands::text))
+                    .forEach(step -> session.print("  " + step));
         }
+    }
+
+    private static String text(Schema.Step step) {
+        if (step.category().equals("additive")) {
+            return step.step();
+        }
+        return "%s  [%s, %s%s%s]"
+                .formatted(
+                        step.step(),
+                        step.category(),
+                        TextFormat.plural(step.rows(), "row"),
+                        step.obstacles() == 0
+                                ? ""
+                                : ", " + TextFormat.plural(step.obstacles(), "obstacle"),
+                        step.complete() ? "" : ", not all searched");
     }
 }

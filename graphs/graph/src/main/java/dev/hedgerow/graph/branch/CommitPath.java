@@ -3,6 +3,7 @@ package dev.hedgerow.graph.branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -26,8 +27,9 @@ import java.util.Optional;
  * rows that the log entries on this path list can differ. Their values are read from the view, so
  * the other commit can be older than the retention.
  *
- * <p>A schema change rewrites no rows, and never drops a type or property. One that only the view
- * has is therefore empty, or has its filler, in all rows that the path does not list.
+ * <p>A type or property that only the view has is empty, or has its filler, in all rows that the
+ * path does not list. That is false across a conversion and back across a drop, so there is no path
+ * there.
  */
 public final class CommitPath {
 
@@ -77,8 +79,18 @@ public final class CommitPath {
         boolean visit(Reader reader, BranchKeys space, Entry entry);
     }
 
-    /** Returns false if the visitor stopped, or if the log of the first commit was deleted. */
+    /**
+     * Returns false if the visitor stopped, if the log of the first commit was deleted, or if there
+     * is no path.
+     */
     private boolean walk(Visitor visitor) {
+        if (!new SchemaHistory(context)
+                .unreadable(
+                        context.rows(from.schemaVersion()).schema(),
+                        context.rows(to.schemaVersion()).schema())
+                .isEmpty()) {
+            return false;
+        }
         CommitTimestamp common = from.commonUntil(to);
         if (from.commit().isAfter(common)) {
             try (var now = context.store().snapshot()) {

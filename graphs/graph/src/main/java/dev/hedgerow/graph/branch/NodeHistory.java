@@ -13,6 +13,8 @@ import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +49,19 @@ public final class NodeHistory {
 
     /** See {@link dev.hedgerow.graph.Graph#history}. */
     public List<NodeChange> of(
-            String branch, NodeKey key, Optional<CommitTimestamp> before, int limit) {
+            String branch, NodeKey node, Optional<CommitTimestamp> before, int limit) {
         var timeline = BranchTimeline.of(graphContext, branch);
+        Subject key;
+        try (var head = timeline.at(CommitTimestamp.MAX)) {
+            key =
+                    new Subject(
+                            node,
+                            graphContext
+                                    .rows(head.branch().schemaVersion())
+                                    .schema()
+                                    .node(node.type())
+                                    .map(NodeType::number));
+        }
         var changes = new ArrayList<NodeChange>();
         for (NodeChange change : new Walk(timeline, key, _ -> false).before(before, limit)) {
             var known = new VersionVector(Map.of());
@@ -64,7 +77,7 @@ public final class NodeHistory {
      * longer keeps them, and for a commit that is no merge.
      */
     private Optional<List<NodeChange>> merged(
-            BranchTimeline into, NodeKey key, NodeChange change, VersionVector known, int depth) {
+            BranchTimeline into, Subject key, NodeChange change, VersionVector known, int depth) {
         CommitTimestamp merge = change.commit().id();
         Optional<CommitTimestamp> parent = change.commit().mergeParent();
         if (parent.isEmpty() || depth == DEPTH_MAX) {
@@ -102,6 +115,17 @@ public final class NodeHistory {
         return new CommitTimestamp(commit.value() - 1);
     }
 
+    /**
+     * @param number of the type at the head. An earlier type of the same name can have another key.
+     */
+    private record Subject(NodeKey node, Optional<Integer> number) {
+        boolean isIn(Schema schema) {
+            return schema.node(node.type())
+                    .filter(type -> number.orElse(type.number()) == type.number())
+                    .isPresent();
+        }
+    }
+
     /** The node at a time. */
     private sealed interface State {
         record Present(Node node) implements State {}
@@ -118,10 +142,10 @@ public final class NodeHistory {
     /** The changes of a node on one branch, from the newest to the first that is known. */
     private final class Walk {
         private final BranchTimeline timeline;
-        private final NodeKey key;
+        private final Subject key;
         private final Predicate<Commit> isKnown;
 
-        Walk(BranchTimeline timeline, NodeKey key, Predicate<Commit> isKnown) {
+        Walk(BranchTimeline timeline, Subject key, Predicate<Commit> isKnown) {
             this.timeline = timeline;
             this.key = key;
             this.isKnown = isKnown;
@@ -179,10 +203,10 @@ public final class NodeHistory {
         private State read(CommitTimestamp at) {
             try (var open = timeline.at(at)) {
                 var rows = graphContext.rows(open.branch().schemaVersion());
-                if (rows.schema().node(key.type()).isEmpty()) {
+                if (!key.isIn(rows.schema())) {
                     return new State.Absent();
                 }
-                var ref = new KeyParser(rows).ref(key);
+                var ref = new KeyParser(rows).ref(key.node());
                 return open.layers()
                         .get(space -> space.node(ref))
                         .<State>map(entry -> new State.Present(rows.node(ref, entry)))
@@ -205,7 +229,7 @@ public final class NodeHistory {
                     if (isKnown.test(commit)) {
                         return null;
                     }
-                    if (commit.counts().of(key.type()).deleted() == 0) {
+                    if (commit.counts().of(key.node().type()).deleted() == 0) {
                         continue;
                     }
                     switch (read(previous(commit.id()))) {

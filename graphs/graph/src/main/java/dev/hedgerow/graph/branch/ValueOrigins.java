@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -138,7 +139,7 @@ public final class ValueOrigins implements AutoCloseable {
                     return entry.map(found ->
                             new Version(
                                     Layer.isRow(found) ? rows.values(ref, found.value()) : null,
-                                    Optional.of(found.stamp())));
+                                    Optional.of(TypeRowCodec.version(found))));
                 }
             }
             return Optional.of(new Version(null, Optional.empty()));

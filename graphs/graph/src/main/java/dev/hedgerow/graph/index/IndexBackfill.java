@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -42,7 +43,7 @@ public final class IndexBackfill {
     }
 
     /** An incomplete index of a type. */
-    record IncompleteIndex(EntityType type, Constraint.Index index) {}
+    public record IncompleteIndex(EntityType type, Constraint.Index index) {}
 
     /** Whether the index has every row. */
     static boolean isFilled(BranchOverlay branchOverlay, EntityType type, Constraint.Index index) {
@@ -60,7 +61,7 @@ public final class IndexBackfill {
     }
 
     /** The incomplete indexes of the schema. */
-    static List<IncompleteIndex> unfilled(BranchOverlay branchOverlay, RowMapper rowMapper) {
+    public static List<IncompleteIndex> unfilled(BranchOverlay branchOverlay, RowMapper rowMapper) {
         var unfilled = new ArrayList<IncompleteIndex>();
         for (TypeRowCodec type : rowMapper.all()) {
             for (Constraint.Index index : type.indexes()) {
@@ -148,7 +149,14 @@ public final class IndexBackfill {
             record = BranchRecord.read(now, graphContext.id(), branch);
         }
         var space = new BranchKeys(graphContext.id(), record.number());
+        Schema schema = graphContext.rows(record.schemaVersion()).schema();
         for (SchemaMigrationResult.Dropped rule : dropped) {
+            // the change that dropped it can have been abandoned, or undone by a merge
+            if (schema.find(rule.type()).stream()
+                    .flatMap(type -> type.constraints().stream())
+                    .anyMatch(each -> each.number() == rule.constraint())) {
+                continue;
+            }
             RangeCleaner.all(
                     graphContext.store(),
                     rule.unique()

@@ -2,17 +2,20 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -21,13 +24,15 @@ import java.util.function.Consumer;
  * of each node's degree are sorted by limit and node, and summed at the end.
  */
 public final class BulkCardinalityCheck implements AutoCloseable {
-    private static final int PAGE = 256;
 
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final Consumer<Violation> violations;
 
-    /** From (first counted type, incoming, node key) to (change of the degree, place). */
+    private final Map<DegreeLimit, Integer> numbers = new HashMap<>();
+    private final List<DegreeLimit> checked = new ArrayList<>();
+
+    /** From (position of the limit, node key) to (change of the degree, place). */
     private final ExternalSorter changes;
 
     public BulkCardinalityCheck(
@@ -55,18 +60,40 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             long inserted,
             long deleted,
             String place) {
-        if (type.cardinality(outgoing).isLimited() && inserted + deleted > 0) {
-            add(first(type, outgoing), outgoing, node, inserted - deleted, place);
+        if (inserted + deleted == 0) {
+            return;
+        }
+        if (type.cardinality(outgoing).isLimited()) {
+            add(
+                    DegreeLimit.of(rowMapper.schema(), type, outgoing),
+                    node,
+                    inserted - deleted,
+                    place);
+        }
+        for (DegreeLimit limit : rowMapper.pending().limits()) {
+            if (limit.counts(type.number(), outgoing)) {
+                add(limit, node, inserted - deleted, place);
+            }
         }
     }
 
-    private EdgeType first(EdgeType type, boolean outgoing) {
-        return rowMapper.schema().countedTogether(type, outgoing).getFirst();
+    /** Checks a limit that the stored rows did not have to obey, for every node that stays. */
+    public void addAll(DegreeLimit limit, LoadedNodes nodes) {
+        var check = new EndpointCheck(branchOverlay, limit.end(), nodes);
+        for (Entry entry : branchOverlay.scan(space -> space.rows(limit.end()))) {
+            byte[] node = GraphKeys.node(entry.key()).key().encode();
+            if (check.exists(node)) {
+                add(limit, node, 0, LoadedRow.MERGE_PLACE);
+            }
+        }
     }
 
-    private void add(EdgeType first, boolean outgoing, byte[] node, long change, String place) {
+    private void add(DegreeLimit limit, byte[] node, long change, String place) {
+        if (numbers.putIfAbsent(limit, checked.size()) == null) {
+            checked.add(limit);
+        }
         changes.add(
-                Tuple.of(first.number(), !outgoing, Tuple.decode(node)).encode(),
+                Tuple.of(numbers.get(limit), Tuple.decode(node)).encode(),
                 Tuple.of(change, place).encode());
     }
 
@@ -75,9 +102,13 @@ public final class BulkCardinalityCheck implements AutoCloseable {
      * minimum.
      */
     public void check(LoadedNodes nodes) {
-        for (EdgeType type : rowMapper.schema().edges()) {
-            addNewNodes(nodes, type, true);
-            addNewNodes(nodes, type, false);
+        for (DegreeLimit limit : rowMapper.minima()) {
+            nodes.of(limit.end())
+                    .forEachRemaining(node -> {
+                        if (node.isNew()) {
+                            add(limit, node.key(), 0, node.place());
+                        }
+                    });
         }
         var sorted = new PeekingCursor(changes.sorted());
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
@@ -88,63 +119,12 @@ public final class BulkCardinalityCheck implements AutoCloseable {
                 sorted.next();
                 next = sorted.peek();
             }
-            check(Tuple.decode(first.key()), change, Tuple.decode(first.value()).string(1));
+            Tuple key = Tuple.decode(first.key());
+            String place = Tuple.decode(first.value()).string(1);
+            checked.get((int) key.number(0))
+                    .check(branchOverlay, rowMapper, key.tuple(1), change, () -> place)
+                    .ifPresent(violations);
         }
-    }
-
-    private void addNewNodes(LoadedNodes nodes, EdgeType type, boolean outgoing) {
-        if (type.cardinality(outgoing).min() > 0
-                && first(type, outgoing).number() == type.number()) {
-            nodes.of(type.end(outgoing))
-                    .forEachRemaining(node -> {
-                        if (node.isNew()) {
-                            add(type, outgoing, node.key(), 0, node.place());
-                        }
-                    });
-        }
-    }
-
-    private void check(Tuple key, long change, String place) {
-        EdgeType type = rowMapper.schema().edge((int) key.number(0));
-        boolean outgoing = Boolean.FALSE.equals(key.get(1));
-        Tuple node = key.tuple(2);
-        Cardinality allowed = type.cardinality(outgoing);
-        long enough = allowed.isBounded() ? allowed.max() + 1 : allowed.min();
-        long count = change;
-        for (EdgeType pair : rowMapper.schema().countedTogether(type, outgoing)) {
-            count += stored(pair, outgoing, node, enough - count);
-        }
-        if (count > allowed.max() || count < allowed.min()) {
-            violations.accept(
-                    Constraints.miscounted(
-                            place,
-                            rowMapper.key(rowMapper.endOf(type.number(), node, outgoing)),
-                            type,
-                            outgoing,
-                            Math.min(count, enough)));
-        }
-    }
-
-    /** The number of a node's stored edges, counted up to a limit. */
-    private long stored(EdgeType type, boolean outgoing, Tuple node, long limit) {
-        if (limit <= 0) {
-            return 0;
-        }
-        Iterator<Entry> edges =
-                branchOverlay
-                        .scan(
-                                space ->
-                                        outgoing
-                                                ? space.outgoing(type.number(), node)
-                                                : space.incoming(type.number(), node),
-                                (int) Math.min(limit, PAGE))
-                        .iterator();
-        long count = 0;
-        while (count < limit && edges.hasNext()) {
-            edges.next();
-            count++;
-        }
-        return count;
     }
 
     @Override

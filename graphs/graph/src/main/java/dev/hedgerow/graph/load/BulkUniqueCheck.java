@@ -2,7 +2,9 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -33,6 +35,9 @@ public final class BulkUniqueCheck implements AutoCloseable {
     private final RowMapper rowMapper;
     private final Consumer<Violation> violations;
     private final ExternalSorter sorter;
+
+    /** Type and number of the rules whose stored entries have no meaning. */
+    private final Set<List<Long>> rebuilt = new HashSet<>();
 
     public BulkUniqueCheck(
             BranchOverlay branchOverlay,
@@ -74,12 +79,51 @@ public final class BulkUniqueCheck implements AutoCloseable {
             @Nullable Map<Integer, Object> after) {
         TypeRowCodec type = row.type().rows();
         for (Constraint.Unique unique : type.uniques()) {
-            Optional<Tuple> old = type.unique(unique, ref, before);
-            Optional<Tuple> now = type.unique(unique, ref, after);
-            if (!old.equals(now)) {
-                old.ifPresent(values -> add(row, ref, values, false));
-                now.ifPresent(values -> add(row, ref, values, true));
-            }
+            change(row, ref, type.unique(unique, ref, before), type.unique(unique, ref, after));
+        }
+    }
+
+    /** The same for the unique rules of a pending schema. */
+    void add(
+            LoadedRow row,
+            TypeChange change,
+            @Nullable Map<Integer, Object> before,
+            Optional<TypeChange.Prepared> after) {
+        Ref ref = row.ref();
+        for (Constraint.Unique unique : change.uniques().keySet()) {
+            change(
+                    row,
+                    ref,
+                    change.held(branchOverlay, unique, ref, before),
+                    after.flatMap(prepared -> prepared.unique(unique, ref)));
+        }
+    }
+
+    private void change(LoadedRow row, Ref ref, Optional<Tuple> old, Optional<Tuple> now) {
+        if (!old.equals(now)) {
+            old.ifPresent(values -> add(row, ref, values, false));
+            now.ifPresent(values -> add(row, ref, values, true));
+        }
+    }
+
+    /**
+     * Builds a rule that the branch does not have: every stored row claims its values, and a
+     * changed one releases them again. A fork can have inherited some entries from a pending
+     * schema.
+     */
+    public void rebuild(TypeRowCodec type, Constraint.Unique unique, BulkLoadSink target) {
+        int number = type.type().number();
+        rebuilt.add(List.of((long) number, (long) unique.number()));
+        for (Entry entry : branchOverlay.scan(space -> space.uniques(number, unique.number()))) {
+            target.remove(branchOverlay.space().rebased(entry.key()));
+        }
+        for (Entry entry : branchOverlay.scan(space -> space.rows(type.type()))) {
+            Ref ref = GraphKeys.ref(type.type(), entry.key());
+            type.unique(unique, ref, type.decode(entry.value()))
+                    .map(values ->
+                            new ValueClaim(
+                                    number, values, true, ref.tuple(), LoadedRow.MERGE_PLACE))
+                    .ifPresent(claim -> sorter.add(claim.key(), claim.value()));
         }
     }
 
@@ -110,11 +154,13 @@ public final class BulkUniqueCheck implements AutoCloseable {
     private void settle(BulkLoadSink target, List<ValueClaim> turns) {
         ValueClaim first = turns.getFirst();
         Set<Tuple> released = new HashSet<>();
+        turns.stream().filter(each -> !each.takes()).forEach(each -> released.add(each.entity()));
         ValueClaim taker = null;
         for (ValueClaim valueClaim : turns) {
-            if (!valueClaim.takes()) {
-                released.add(valueClaim.entity());
-            } else if (taker == null) {
+            if (released.contains(valueClaim.entity())) {
+                continue;
+            }
+            if (taker == null) {
                 taker = valueClaim;
             } else {
                 alike(valueClaim, taker.entity());
@@ -133,6 +179,9 @@ public final class BulkUniqueCheck implements AutoCloseable {
     }
 
     private Optional<Tuple> holder(ValueClaim valueClaim) {
+        if (rebuilt.contains(List.of((long) valueClaim.type(), valueClaim.values().number(0)))) {
+            return Optional.empty();
+        }
         return branchOverlay
                 .get(space -> space.unique(valueClaim.type(), valueClaim.values()))
                 .map(Entry::tuple);
@@ -145,7 +194,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
                         claim.place(),
                         rowMapper.key(Ref.of(type.type(), claim.entity())),
                         rowMapper.key(Ref.of(type.type(), holder)),
-                        type.describe(claim.values())));
+                        rowMapper.describe(claim.type(), claim.values())));
     }
 
     @Override

@@ -1,13 +1,17 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.migration.PendingChange;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.store.Tuple;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes changed rows with their index entries, and counts them. */
@@ -15,12 +19,25 @@ public final class IndexedRowWriter {
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final BulkUniqueCheck uniques;
+    private final PendingChange pending;
+    private final Consumer<Violation> violations;
 
     public IndexedRowWriter(
-            BulkLoadSink target, BranchOverlay branchOverlay, BulkUniqueCheck uniques) {
+            BulkLoadSink target,
+            BranchOverlay branchOverlay,
+            BulkUniqueCheck uniques,
+            PendingChange pending,
+            Consumer<Violation> violations) {
+        this.pending = pending;
+        this.violations = violations;
         this.target = target;
         this.branchOverlay = branchOverlay;
         this.uniques = uniques;
+    }
+
+    /** Whether the rows of the type need nothing but {@link #plain}. */
+    public boolean isPlain(TypeRowCodec type) {
+        return !type.isDerived() && pending.of(type.type().number()) == null;
     }
 
     /** Writes a row that has no index entries. */
@@ -40,8 +57,17 @@ public final class IndexedRowWriter {
             Change.Kind kind,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        plain(row, kind);
         Ref ref = row.ref();
+        TypeChange change = pending.of(ref.type());
+        if (change == null) {
+            plain(row, kind);
+        } else {
+            var prepared =
+                    Optional.ofNullable(after)
+                            .flatMap(values -> change.prepare(values, row.place(), violations));
+            plain(prepared.map(each -> row.whole(each.stored())).orElse(row), kind);
+            uniques.add(row, change, before, prepared);
+        }
         TypeRowCodec type = row.type().rows();
         for (Constraint.Index index : type.indexes()) {
             Optional<Tuple> old = type.place(index, ref, before);

@@ -74,7 +74,9 @@ final class LoadWriter implements AutoCloseable {
         nodes = new LoadedNodes(limits.folder());
         uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations::add);
         degrees = new BulkCardinalityCheck(branchOverlay, rowMapper, limits, violations::add);
-        puts = new IndexedRowWriter(target, branchOverlay, uniques);
+        puts =
+                new IndexedRowWriter(
+                        target, branchOverlay, uniques, rowMapper.pending(), violations::add);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
         types = LoadedTypes.of(branchOverlay, rowMapper);
     }
@@ -147,7 +149,7 @@ final class LoadWriter implements AutoCloseable {
         if (!isNew && Arrays.equals(found.before().get().value(), stored)) {
             return kind;
         }
-        if (isNew && !type.isDerived()) {
+        if (isNew && puts.isPlain(type)) {
             puts.plain(row, kind);
             return kind;
         }

@@ -93,6 +93,11 @@ public final class LoadedRow {
         return value.put(row).array();
     }
 
+    /** The value of a complete row that must not exist. */
+    static byte[] inserted(String place, byte[] row) {
+        return value(ABSENT, place, Optional.empty(), row);
+    }
+
     /** The value for a stored row that a load deletes. */
     static LoadedRow deleted(LoadedType type, byte[] key, String place) {
         return new LoadedRow(

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.RowApplier;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -155,7 +156,7 @@ final class LoadedRows implements AutoCloseable {
         }
         Optional<Entry> before = row.before();
         Optional<CommitTimestamp> version = row.ifVersion();
-        if (version.isPresent() && !before.map(Entry::stamp).equals(version)) {
+        if (version.isPresent() && !before.map(TypeRowCodec::version).equals(version)) {
             if (outdated.size() < Committer.CONFLICT_KEYS_MAX) {
                 outdated.add(rowMapper.key(row.ref()).toString());
             }

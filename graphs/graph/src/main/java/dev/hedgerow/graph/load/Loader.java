@@ -164,7 +164,7 @@ public final class Loader {
                             open.layers(),
                             Difference.Selection.first(MergePreview.CHANGES_MAX));
             var violations = new LoadViolations(VIOLATIONS_MAX);
-            try (var writer = writer(listed, open.layers(), input, violations)) {
+            try (var writer = writer(listed, open, input, violations)) {
                 writer.write(input.sorter.sorted());
                 refusal(writer, open.layers(), violations).ifPresent(WriteOutcome::orThrow);
                 return new LoadPreview(
@@ -328,14 +328,11 @@ public final class Loader {
     }
 
     private LoadWriter writer(
-            BulkLoadSink target,
-            BranchOverlay branchOverlay,
-            Input input,
-            LoadViolations violations) {
+            BulkLoadSink target, BranchSnapshot open, Input input, LoadViolations violations) {
         return new LoadWriter(
                 target,
-                branchOverlay,
-                input.rowMapper,
+                open.layers(),
+                graphContext.rows(open.branch()),
                 graphContext.loads(),
                 input.sync(),
                 _ -> input.progress(),
@@ -360,11 +357,7 @@ public final class Loader {
         try (BulkLoad load = graphContext.store().bulkLoad(space.loaded());
                 var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch.name()));
                 var writer =
-                        writer(
-                                BulkLoadSink.of(load, open.layers()),
-                                open.layers(),
-                                input,
-                                violations)) {
+                        writer(BulkLoadSink.of(load, open.layers()), open, input, violations)) {
             check(open.branch(), branch, input);
             writer.write(input.sorter.sorted());
             Optional<WriteOutcome> refusal = refusal(writer, open.layers(), violations);

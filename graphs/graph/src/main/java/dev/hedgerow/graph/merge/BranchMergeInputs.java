@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The inputs of a large merge of two branches, with their merge base. */
@@ -27,7 +28,12 @@ final class BranchMergeInputs extends MergeInputs {
     private final SchemaMerge.Result schema;
 
     BranchMergeInputs(GraphContext graphContext, MergeRequest request) {
-        super(graphContext, request.into());
+        this(graphContext, request, Optional.empty());
+    }
+
+    BranchMergeInputs(
+            GraphContext graphContext, MergeRequest request, Optional<CommitTimestamp> at) {
+        super(graphContext, request.into(), at);
         try {
             from = BranchRecord.read(now(), graphContext.id(), request.from());
             check(from, into());

@@ -171,18 +171,15 @@ final class BulkMerge {
         var checked = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var threeWayMerge =
                 new ThreeWayMerge(
-                        sides.rows(),
-                        sides.targetSchema(),
-                        wanted.request(),
-                        settled,
-                        wanted.listing());
+                        sides.states().schemas(), wanted.request(), settled, wanted.listing());
         var types = LoadedTypes.of(sides.ours(), sides.rows());
         try (var decisions = new MergeDecisions(sides, threeWayMerge, limits, progress::at);
                 var deletedNodeConflicts =
                         new DeletedNodeConflicts(sides, threeWayMerge, decisions, limits)) {
-            long changed = decisions.decide(types);
-            deletedNodeConflicts.settle(types);
             var keptEdges = new KeptEdges(sides.states(), threeWayMerge);
+            sides.states().findDroppedWrites(threeWayMerge, limits);
+            long changed = decisions.decide(types, keptEdges, settled);
+            deletedNodeConflicts.settle(types);
             decisions.keepEdges(types, keptEdges, deletedNodeConflicts::restored);
             var decided = new Decided(sides, threeWayMerge, decisions, deletedNodeConflicts);
             try (var writer =
@@ -222,7 +219,8 @@ final class BulkMerge {
                 BranchOverlay.of(graphContext.id(), into, tx), sides.theirs(), request);
         BranchKeys space = sides.ours().space();
         var head = sides.record(tx, into, request);
-        if (result.counts().total() == 0) {
+        // a new unique rule has entries although no row changes
+        if (load.rows() == 0) {
             CommitCodec.write(tx, space, head, Counts.NONE, List.of());
         } else {
             tx.publish(load);

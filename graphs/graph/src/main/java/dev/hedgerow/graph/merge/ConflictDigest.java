@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import java.nio.ByteBuffer;
@@ -47,7 +48,8 @@ final class ConflictDigest {
         }
         Map<Integer, Object> settled = JoinedRow.settled(values);
         digest.update(Objects.equals(settled, values) ? PRESENT : UNSETTLED);
-        byte[] encoded = codec.encode(settled == null ? Map.of() : settled);
+        byte[] encoded =
+                codec.encode(Objects.requireNonNullElse(RowConverter.shown(settled), Map.of()));
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(encoded.length).array());
         digest.update(encoded);
     }

@@ -18,6 +18,7 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,13 +82,25 @@ final class DeletedNodeConflicts implements AutoCloseable {
             if (edges.has(edgeKey)) {
                 var edge = LoadedRow.read(edges, new KeyedBytes(edgeKey, NOTHING));
                 String problem = MergePlan.heldBy(sides.rows(), (EdgeRef) edge.ref());
-                var _ = threeWayMerge.settleWhole(sides.states().versions(node.ref()), problem);
-                restored.add(node.type().type(), node.key(), NOTHING);
+                RowVersions row = sides.states().versions(node.ref());
+                var _ = threeWayMerge.settleWhole(row, problem);
+                Map<Integer, Object> kept =
+                        row.ours() == null ? null : threeWayMerge.checked(node.ref(), row.ours());
+                restored.add(
+                        node.type().type(),
+                        node.key(),
+                        kept != null && sides.states().schemas().isRewritten(node.ref().type())
+                                ? LoadedRow.value(
+                                        Change.Kind.UPDATED, node.type().rows().encode(kept))
+                                : NOTHING);
             }
         }
     }
 
-    /** The keys of nodes of the type that stay although the merge would delete them. */
+    /**
+     * The keys of nodes of the type that stay although the merge would delete them. Those that must
+     * be rewritten have a value.
+     */
     PeekingCursor restored(LoadedType type) {
         return new PeekingCursor(restored.of(type.type()));
     }

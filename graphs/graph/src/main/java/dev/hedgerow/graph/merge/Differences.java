@@ -6,13 +6,17 @@ import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.HashSet;
 import java.util.Map;
@@ -63,7 +67,9 @@ public final class Differences {
                     };
             boolean counted =
                     History.eachChangedSince(from.layers(), common, look)
-                            && History.eachChangedSince(to.layers(), common, look);
+                            && History.eachChangedSince(to.layers(), common, look)
+                            && eachRedefined(from, to, look)
+                            && eachRedefined(to, from, look);
             return new Difference(
                     from.layers().head(),
                     to.layers().head(),
@@ -73,6 +79,23 @@ public final class Differences {
                     page.hasMore(),
                     page.next());
         }
+    }
+
+    /** The rows of a view whose type was converted or dropped on the way: no log lists them. */
+    private boolean eachRedefined(BranchSnapshot view, BranchSnapshot other, Predicate<Ref> more) {
+        Schema stored = graphContext.rows(other.branch().schemaVersion()).schema();
+        for (EntityType type :
+                new SchemaHistory(graphContext)
+                        .unreadable(
+                                stored,
+                                graphContext.rows(view.branch().schemaVersion()).schema())) {
+            for (Entry entry : view.layers().scan(space -> space.rows(type))) {
+                if (!more.test(GraphKeys.ref(type, entry.key()))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** The row on one side; without an entry if it does not exist there. */

@@ -57,7 +57,7 @@ final class KeptEdges {
                                     && Objects.equals(values, row.base())
                                     && exists(sides.rows().endOf(edge.type(), edge.from(), true))
                                     && exists(sides.rows().endOf(edge.type(), edge.to(), false))) {
-                                edges.accept(edge, values);
+                                edges.accept(edge, threeWayMerge.checked(edge, values));
                             }
                             return false;
                         });
@@ -67,7 +67,8 @@ final class KeptEdges {
         return node.ours() == null ? sides.theirs() : sides.ours();
     }
 
-    private boolean exists(NodeRef end) {
+    /** Whether a node exists after the merge. */
+    boolean exists(NodeRef end) {
         return ends.get(
                 end,
                 node -> {

@@ -9,9 +9,16 @@ import dev.hedgerow.graph.load.LoadedTypes;
 import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.load.SortedLookup;
 import dev.hedgerow.graph.load.SortedRecords;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.write.Constraints;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.Arrays;
@@ -24,8 +31,10 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,20 +78,59 @@ final class MergeDecisions implements AutoCloseable {
     }
 
     /** Processes every row that has changed on the merged branch. Returns their number. */
-    long decide(LoadedTypes types) {
+    long decide(LoadedTypes types, KeptEdges ends, Violations violations) {
         try (var changed = new ExternalSorter(limits.folder(), limits.partBytes());
                 var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
-            sides.eachChanged(ref -> {
-                changed.add(LoadedRow.key(ref), BranchOverlay.TOMBSTONE);
-                step(changed.count());
-            });
+            Consumer<Ref> add =
+                    ref -> {
+                        if (sides.rows().schema().find(ref.type()).isPresent()) {
+                            changed.add(LoadedRow.key(ref), BranchOverlay.TOMBSTONE);
+                            step(changed.count());
+                        }
+                    };
+            sides.eachChanged(add);
+            for (EntityType type : schemas().scanned()) {
+                for (BranchOverlay side :
+                        schemas().isRewritten(type.number())
+                                ? List.of(sides.ours(), sides.theirs())
+                                : List.of(sides.ours())) {
+                    side.scan(space -> space.rows(type))
+                            .forEach(entry -> add.accept(GraphKeys.ref(type, entry.key())));
+                }
+            }
             var cursor = new PeekingCursor(changed.sorted());
             for (LoadedType type : types.all()) {
-                decide(type, cursor, byTarget);
+                decide(type, cursor, byTarget, row -> hasEnds(row, ends, violations));
             }
             copy(byTarget, types, LoadedType::number, targets);
         }
         return seen;
+    }
+
+    private MergeSchemas schemas() {
+        return sides.states().schemas();
+    }
+
+    /**
+     * The stored edges of a type that the target branch had dropped did not go with their nodes.
+     * They are new to it, and need their ends like any new edge.
+     */
+    private boolean hasEnds(RowVersions row, KeptEdges ends, Violations violations) {
+        if (!(row.ref() instanceof EdgeRef edge)) {
+            return true;
+        }
+        for (boolean source : List.of(true, false)) {
+            if (!ends.exists(
+                    sides.rows().endOf(edge.type(), source ? edge.from() : edge.to(), source))) {
+                if (threeWayMerge.settleWhole(row, MergePlan.END_LOST)) {
+                    violations.add(
+                            Constraints.endMissing(
+                                    LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
+                }
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void copy(
@@ -113,14 +161,16 @@ final class MergeDecisions implements AutoCloseable {
             BiConsumer<EdgeRef, Map<Integer, Object>> keep =
                     (edge, values) -> {
                         LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
+                        boolean stored = sides.ours().get(space -> space.edge(edge)).isPresent();
                         byte[] value =
-                                sides.ours().get(space -> space.edge(edge)).isPresent()
+                                stored && !schemas().isRewritten(edge.type())
                                         ? BranchOverlay.TOMBSTONE
                                         : LoadedRow.value(
-                                                Change.Kind.INSERTED, type.rows().encode(values));
+                                                stored ? Change.Kind.UPDATED : Change.Kind.INSERTED,
+                                                type.rows().encode(values));
                         var row = LoadedRow.read(type, new KeyedBytes(LoadedRow.key(edge), value));
                         bySource.add(row.key(), value);
-                        byTarget.add(row.byTarget(), value);
+                        byTarget.add(row.byTarget(), stored ? BranchOverlay.TOMBSTONE : value);
                         step(bySource.count());
                     };
             for (LoadedType type : types.nodes()) {
@@ -143,7 +193,12 @@ final class MergeDecisions implements AutoCloseable {
         }
     }
 
-    private void decide(LoadedType type, PeekingCursor changed, ExternalSorter byTarget) {
+    private void decide(
+            LoadedType type,
+            PeekingCursor changed,
+            ExternalSorter byTarget,
+            Predicate<RowVersions> hasEnds) {
+        boolean rewrites = schemas().isRewritten(type.type().number());
         var bases = new IdentityHashMap<BranchOverlay, SortedLookup>();
         var ours = lookup(sides.ours(), type);
         var theirs = lookup(sides.theirs(), type);
@@ -151,24 +206,35 @@ final class MergeDecisions implements AutoCloseable {
             changed.skip();
             step(++seen);
             var row = LoadedRow.read(type, next);
+            Ref ref = row.ref();
+            Optional<Entry> stored = get(ours, row);
             var versions =
                     new RowVersions(
-                            row.ref(),
+                            ref,
                             sides.base()
-                                    .read(branchOverlay ->
+                                    .read(state ->
                                             values(
-                                                    bases.computeIfAbsent(
-                                                            branchOverlay,
-                                                            key -> lookup(key, type)),
-                                                    row)),
-                            values(ours, row),
-                            values(theirs, row));
+                                                    state,
+                                                    ref,
+                                                    get(
+                                                            bases.computeIfAbsent(
+                                                                    state,
+                                                                    key -> lookup(key, type)),
+                                                            row))),
+                            values(sides.ours(), ref, stored),
+                            values(sides.theirs(), ref, get(theirs, row)));
             Map<Integer, Object> after = threeWayMerge.merge(versions);
+            if (after != null
+                    && stored.isPresent()
+                    && versions.ours() == null
+                    && !hasEnds.test(versions)) {
+                after = null;
+            }
             if (after != null && KeptEdges.isDeletedOnOneSide(sides.base(), versions)) {
                 keptNodes.add(type.type(), row.key(), BranchOverlay.TOMBSTONE);
             }
-            if (!Objects.equals(versions.ours(), after)) {
-                add(row, versions, after, byTarget);
+            if (!Objects.equals(versions.ours(), after) || (rewrites && stored.isPresent())) {
+                add(row, stored.isPresent(), after, byTarget);
             }
         }
     }
@@ -177,24 +243,30 @@ final class MergeDecisions implements AutoCloseable {
         return new SortedLookup(branchOverlay, space -> space.rowPrefix(type.type()));
     }
 
-    private static @Nullable Map<Integer, Object> values(SortedLookup lookup, LoadedRow row) {
-        Optional<Entry> entry = lookup.get(row.key(), row.begin(), row.key().length);
-        return entry.isEmpty() ? null : row.type().rows().decode(entry.get().value());
+    private static Optional<Entry> get(SortedLookup lookup, LoadedRow row) {
+        return lookup.get(row.key(), row.begin(), row.key().length);
+    }
+
+    private @Nullable Map<Integer, Object> values(
+            BranchOverlay state, Ref ref, Optional<Entry> row) {
+        return row.isEmpty()
+                ? null
+                : schemas().read(state, ref, row.get().value(), sides.rows().schema());
     }
 
     private void add(
             LoadedRow row,
-            RowVersions versions,
+            boolean isStored,
             @Nullable Map<Integer, Object> after,
             ExternalSorter byTarget) {
         Change.Kind kind =
-                versions.ours() == null
+                !isStored
                         ? Change.Kind.INSERTED
                         : after == null ? Change.Kind.DELETED : Change.Kind.UPDATED;
         byte[] stored = after == null ? BranchOverlay.TOMBSTONE : row.type().rows().encode(after);
         byte[] value = LoadedRow.value(kind, stored);
         rows.add(row.type().type(), row.key(), value);
-        if (versions.ref() instanceof EdgeRef) {
+        if (row.type().type() instanceof EdgeType) {
             if (kind != Change.Kind.UPDATED) {
                 byTarget.add(row.byTarget(), LoadedRow.value(kind, BranchOverlay.TOMBSTONE));
             }

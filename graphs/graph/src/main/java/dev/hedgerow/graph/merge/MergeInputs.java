@@ -2,12 +2,15 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -18,8 +21,10 @@ import dev.hedgerow.store.Store.Snapshot;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a large merge at one timestamp: the target branch, the state that is merged into
@@ -32,12 +37,32 @@ abstract class MergeInputs implements AutoCloseable {
     private final BranchRecord into;
     private final BranchOverlay ours;
 
+    private @Nullable MergeSides states;
+
     MergeInputs(GraphContext graphContext, String branch) {
+        this(graphContext, branch, Optional.empty());
+    }
+
+    /**
+     * @param at for a preview, the commit of the target branch instead of its head
+     */
+    MergeInputs(GraphContext graphContext, String branch, Optional<CommitTimestamp> at) {
         this.graphContext = graphContext;
         now = graphContext.store().snapshot();
         try {
-            into = BranchRecord.read(now, graphContext.id(), branch);
-            ours = BranchOverlay.of(graphContext.id(), into, now, this::past);
+            BranchRecord record = BranchRecord.read(now, graphContext.id(), branch);
+            Reader then =
+                    at.map(commit ->
+                                    past(
+                                            ResolvedView.resolve(
+                                                            now,
+                                                            graphContext,
+                                                            new ViewAddress.AtTimestamp(
+                                                                    branch, commit))
+                                                    .at()))
+                            .orElse(now);
+            ours = BranchOverlay.of(graphContext.id(), record, then, this::past);
+            into = ours.recordOf(graphContext.id(), record);
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -101,7 +126,15 @@ abstract class MergeInputs implements AutoCloseable {
 
     /** The three states, for reads of single rows. */
     final MergeSides states() {
-        return new MergeSides(base(), ours, theirs(), rows());
+        if (states == null) {
+            states =
+                    new MergeSides(
+                            base(),
+                            ours,
+                            theirs(),
+                            new MergeSchemas(graphContext, into, ours, theirs(), rows()));
+        }
+        return states;
     }
 
     /** The branch as the transaction reads it. Fails if it was deleted. */

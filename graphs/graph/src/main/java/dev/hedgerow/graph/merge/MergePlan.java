@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -31,6 +32,7 @@ public final class MergePlan {
     private final ChangeSet changeSet;
     private final ChangeSetReader ours;
     private final RowMapper rowMapper;
+    private final MergeSchemas schemas;
     private final ThreeWayMerge threeWayMerge;
     private final KeptEdges keptEdges;
     private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
@@ -48,6 +50,7 @@ public final class MergePlan {
         this.changeSet = changeSet;
         this.ours = ours;
         this.rowMapper = sides.rows();
+        this.schemas = sides.schemas();
         this.threeWayMerge = threeWayMerge;
         room = bytesMax;
     }
@@ -65,7 +68,13 @@ public final class MergePlan {
      * @throws TooLarge before much was read
      */
     void apply(Set<Ref> changed) {
+        if (schemas.readsWholeTypes()) {
+            throw new TooLarge();
+        }
         for (Ref ref : changed) {
+            if (rowMapper.schema().find(ref.type()).isEmpty()) {
+                continue;
+            }
             take(Sizes.of(ref.tuple()));
             StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
             take(Sizes.of(entry.before()));
@@ -106,7 +115,7 @@ public final class MergePlan {
                 .get(space -> space.row(ref))
                 .map(entry -> {
                     take(entry.value().length);
-                    return rowMapper.values(ref, entry.value());
+                    return schemas.read(branchOverlay, ref, entry.value(), rowMapper.schema());
                 })
                 .orElse(null);
     }

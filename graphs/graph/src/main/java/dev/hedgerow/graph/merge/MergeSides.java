@@ -1,26 +1,72 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.migration.DroppedWrites;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.Schema;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The three states of a merge.
- *
- * @param rows with the schema after the merge
- */
-record MergeSides(MergeBase.State base, BranchOverlay ours, BranchOverlay theirs, RowMapper rows) {
-    /** The three versions of one row. */
-    RowVersions versions(Ref ref) {
-        return new RowVersions(
-                ref, base.read(state -> read(state, ref)), read(ours, ref), read(theirs, ref));
+/** The three states of a merge, with their schemas. */
+record MergeSides(
+        MergeBase.State base, BranchOverlay ours, BranchOverlay theirs, MergeSchemas schemas) {
+    /** The rows with the schema after the merge. */
+    RowMapper rows() {
+        return schemas.rows();
     }
 
-    private @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref) {
+    /** The three versions of one row, in the schema after the merge. */
+    RowVersions versions(Ref ref) {
+        Schema result = rows().schema();
+        return new RowVersions(
+                ref, base(ref, result), read(ours, ref, result), read(theirs, ref, result));
+    }
+
+    private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
+        return base.read(state -> read(state, ref, to));
+    }
+
+    private @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref, Schema to) {
         return state.get(space -> space.row(ref))
-                .map(entry -> rows.values(ref, entry.value()))
+                .map(entry -> schemas.read(state, ref, entry.value(), to))
                 .orElse(null);
+    }
+
+    /** Reports the writes of either side to what the other one has dropped. */
+    void findDroppedWrites(ThreeWayMerge merge, LoadRequest.Limits limits) {
+        for (boolean isOurs : List.of(true, false)) {
+            BranchOverlay side = isOurs ? ours : theirs;
+            new DroppedWrites(schemas, side)
+                    .find(
+                            rows -> eachDifferent(side, rows),
+                            this::base,
+                            limits,
+                            write -> merge.dropped(write, isOurs));
+        }
+    }
+
+    private void eachDifferent(BranchOverlay side, Consumer<Ref> row) {
+        Predicate<Ref> all =
+                ref -> {
+                    row.accept(ref);
+                    return true;
+                };
+        // a base passes each of its states to the function
+        var _ =
+                base.read(state -> {
+                    CommitTimestamp common = MergeBase.commonUntil(side, state);
+                    var _ =
+                            History.eachChangedSince(side, common, all)
+                                    && History.eachChangedSince(state, common, all);
+                    return null;
+                });
     }
 }

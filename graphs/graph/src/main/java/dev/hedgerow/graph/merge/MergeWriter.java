@@ -13,8 +13,10 @@ import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.LoadedTypes;
 import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.Violation;
@@ -74,12 +76,13 @@ final class MergeWriter implements AutoCloseable {
         this.target = target;
         this.violations = violations;
         this.progress = progress;
+        RowMapper rows = sides.states().rows();
         nodes = new LoadedNodes(limits.folder());
         missing = new ExternalSorter(limits.folder(), limits.partBytes());
         corrections = new ExternalSorter(limits.folder(), limits.partBytes());
-        uniques = new BulkUniqueCheck(sides.ours(), sides.rows(), limits, violations);
-        degrees = new BulkCardinalityCheck(sides.ours(), sides.rows(), limits, violations);
-        puts = new IndexedRowWriter(target, sides.ours(), uniques);
+        uniques = new BulkUniqueCheck(sides.ours(), rows, limits, violations);
+        degrees = new BulkCardinalityCheck(sides.ours(), rows, limits, violations);
+        puts = new IndexedRowWriter(target, sides.ours(), uniques, rows.pending(), violations);
     }
 
     void write(LoadedTypes types) {
@@ -98,6 +101,12 @@ final class MergeWriter implements AutoCloseable {
         for (LoadedType type : types.edges()) {
             new ByTarget(type, corrected).write();
         }
+        MergeSchemas schemas = sides.states().schemas();
+        schemas.limits().forEach(limit -> degrees.addAll(limit, nodes));
+        for (LoadedType type : types.all()) {
+            schemas.rebuilt(type.type().number())
+                    .forEach(unique -> uniques.rebuild(type.rows(), unique, target));
+        }
         degrees.check(nodes);
         uniques.write(target);
         target.finish();
@@ -108,8 +117,9 @@ final class MergeWriter implements AutoCloseable {
         Iterator<KeyedBytes> decided = decisions.of(type);
         while (decided.hasNext()) {
             KeyedBytes next = decided.next();
-            if (!restored.has(next.key())) {
-                var node = LoadedRow.read(type, next);
+            KeyedBytes row = restored.has(next.key()) ? restored.peek() : next;
+            if (row != null && row.value().length > 0) {
+                var node = LoadedRow.read(type, row);
                 nodes.add(node, node.kind());
                 put(node);
             }
@@ -121,7 +131,7 @@ final class MergeWriter implements AutoCloseable {
             progress.accept(written);
         }
         TypeRowCodec type = row.type().rows();
-        if (!type.isDerived()) {
+        if (puts.isPlain(type)) {
             puts.plain(row, row.kind());
             return;
         }

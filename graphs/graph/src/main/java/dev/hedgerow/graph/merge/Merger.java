@@ -13,6 +13,7 @@ import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -32,6 +33,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Previews and executes merges. A small merge is one ordinary transaction. If it becomes too large,
@@ -82,11 +84,28 @@ public final class Merger {
                             .store()
                             .transact(tx -> preview(tx, request, ALL_CHANGES, Optional.of(into))));
         } catch (TooLarge _) {
-            return Optional.empty();
+            return previewWholeTypes(request, into);
         } catch (HedgerowException e) {
             throwUnlessTooLarge(e);
             return Optional.empty();
         }
+    }
+
+    /** A merge that checks or converts whole types takes the large path, also if they are small. */
+    private Optional<MergePreview> previewWholeTypes(MergeRequest request, CommitTimestamp into) {
+        Supplier<MergeInputs> inputs =
+                () -> new BranchMergeInputs(graphContext, request, Optional.of(into));
+        try (var sides = inputs.get()) {
+            MergeSchemas schemas = sides.states().schemas();
+            if (!schemas.readsWholeTypes()
+                    || schemas.scanned().stream().mapToLong(sides.ours()::count).sum() > KEYS_MAX) {
+                return Optional.empty();
+            }
+        }
+        var first =
+                new MergePreview.Page(Difference.Selection.first(KEYS_MAX), 0, Optional.empty());
+        return Optional.of(large.preview(request, first, inputs))
+                .filter(preview -> preview.changes().size() == preview.counts().total());
     }
 
     private static void throwUnlessTooLarge(HedgerowException e) {
@@ -215,6 +234,7 @@ public final class Merger {
         private final BranchOverlay theirs;
         private final MergeBase base;
         private final SchemaMerge.Result schema;
+        private final MergeSides sides;
         private final RowMapper rowMapper;
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
@@ -233,14 +253,17 @@ public final class Merger {
             oursAt = target.at();
             theirs = BranchOverlay.snapshot(graphContext.id(), from, tx);
             base = MergeBase.find(tx.snapshot(), tx::asOf, graphContext.id(), ours, theirs);
-            rowMapper = schema.rows();
+            sides =
+                    new MergeSides(
+                            base.state(),
+                            ours,
+                            theirs,
+                            new MergeSchemas(graphContext, into, ours, theirs, schema.rows()));
+            rowMapper = sides.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
-            threeWayMerge =
-                    new ThreeWayMerge(rowMapper, schema.before(), request, violations, listing);
-            keptEdges =
-                    new KeptEdges(
-                            new MergeSides(base.state(), ours, theirs, rowMapper), threeWayMerge);
+            threeWayMerge = new ThreeWayMerge(sides.schemas(), request, violations, listing);
+            keptEdges = new KeptEdges(sides, threeWayMerge);
         }
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
@@ -250,13 +273,8 @@ public final class Merger {
                 throw new TooLarge();
             }
             long bytesMax = graphContext.loads().transactionBytes();
-            new MergePlan(
-                            new MergeSides(base.state(), ours, theirs, rowMapper),
-                            changeSet,
-                            reader,
-                            threeWayMerge,
-                            bytesMax)
-                    .apply(changed);
+            new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax).apply(changed);
+            sides.findDroppedWrites(threeWayMerge, graphContext.loads());
             return changed;
         }
 

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -143,6 +144,7 @@ public final class Restoration {
         private final Transaction tx;
         private final BranchRecord branch;
         private final BranchOverlay ours;
+        private final SchemaMerge.Result schema;
         private final RowMapper rowMapper;
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
@@ -152,7 +154,10 @@ public final class Restoration {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
             ours = BranchOverlay.of(graphContext.id(), branch, tx);
-            rowMapper = graphContext.rows(branch.schemaVersion());
+            schema = SchemaMerge.restored(tx, graphContext, branch, earlier.rows().schemaVersion());
+            var schemas =
+                    new MergeSchemas(graphContext, branch, ours, earlier.rows(), schema.rows());
+            rowMapper = schemas.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), branch, tx);
@@ -164,16 +169,10 @@ public final class Restoration {
             }
             MergeRequest merge = merge(request);
             new MergePlan(
-                            new MergeSides(
-                                    MergeBase.State.of(now), ours, earlier.rows(), rowMapper),
+                            new MergeSides(MergeBase.State.of(now), ours, earlier.rows(), schemas),
                             changeSet,
                             reader,
-                            new ThreeWayMerge(
-                                    rowMapper,
-                                    rowMapper.schema(),
-                                    merge,
-                                    violations,
-                                    MergePreview.Page.FIRST),
+                            new ThreeWayMerge(schemas, merge, violations, MergePreview.Page.FIRST),
                             graphContext.loads().transactionBytes())
                     .apply(changed);
         }
@@ -206,7 +205,8 @@ public final class Restoration {
             MergeCommit.checkHead(ours, request.into(), request.ifHeads().into());
             // reads the head, so that no commit between the snapshot and this one survives
             var head = ours.head();
-            if (changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged)) {
+            if (!schema.isNewTo(branch)
+                    && changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged)) {
                 throw new MergeCommit.MergeAborted(new MergeOutcome.UpToDate(head));
             }
             ChangeSetCommit commit = checked();
@@ -214,7 +214,8 @@ public final class Restoration {
                 throw new MergeCommit.MergeAborted(
                         new MergeOutcome.Rejected(violations.first(), violations.total()));
             }
-            return commit.write(RestoreInputs.head(request, branch), false);
+            schema.write(tx, graphContext, branch);
+            return commit.write(RestoreInputs.head(request, schema), true);
         }
     }
 }

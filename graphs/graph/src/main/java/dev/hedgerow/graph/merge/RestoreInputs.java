@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
 final class RestoreInputs extends MergeInputs {
     private final EarlierState earlier;
     private final MergeBase.State base;
+    private final SchemaMerge.Result schema;
 
     /**
      * @param earlier stays open until the inputs are closed
@@ -31,6 +33,9 @@ final class RestoreInputs extends MergeInputs {
         base = MergeBase.State.of(ours());
         try {
             earlier.checkIsIn(ours(), branch);
+            schema =
+                    SchemaMerge.restored(
+                            now(), graphContext, into(), earlier.rows().schemaVersion());
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -66,27 +71,28 @@ final class RestoreInputs extends MergeInputs {
 
     @Override
     RowMapper rows() {
-        return graphContext().rows(into().schemaVersion());
+        return schema.rows();
     }
 
     @Override
     boolean needsCommit(long changed) {
-        return false;
+        return schema.isNewTo(into());
     }
 
     @Override
     boolean isCurrent(Transaction tx, BranchRecord branch) {
-        return true;
+        return !schema.fresh() || SchemaVersions.newest(tx, graphContext().id()) < schema.version();
     }
 
     @Override
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
-        return head(request, branch);
+        schema.write(tx, graphContext(), branch);
+        return head(request, schema);
     }
 
     /** The log entry of the restore. */
-    static CommitCodec.Head head(MergeRequest request, BranchRecord branch) {
+    static CommitCodec.Head head(MergeRequest request, SchemaMerge.Result schema) {
         return new CommitCodec.Head(
-                request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
+                request.actor(), request.message(), Optional.empty(), schema.version());
     }
 }

@@ -1,10 +1,9 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -18,13 +17,13 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +32,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the schemas of two branches part by part. Types, properties and constraints have the same
- * number on all branches of a graph, and a number has only one meaning, so rows stay unchanged.
+ * number on all branches of a graph, and a number has only one meaning. A part that one side has
+ * dropped or converted goes.
  */
 final class SchemaMerge {
     private final Schema base;
@@ -83,20 +82,34 @@ final class SchemaMerge {
             if (!isNewTo(into)) {
                 return;
             }
+            if (into.pendingVersion() != 0) {
+                throw HedgerowException.of(
+                        Failure.LOCKED,
+                        "This changes the schema of '%s', which another schema change is doing: wait for it, or cancel it"
+                                .formatted(into.name()));
+            }
             if (fresh) {
                 SchemaVersions.write(tx, graphContext.id(), rows.schema(), merged);
             }
-            tx.put(
-                    GraphKeys.branch(graphContext.id(), into.name()),
-                    into.withSchema(version()).value(false));
-            var space = new BranchKeys(graphContext.id(), into.number());
-
-            for (TypeRowCodec type : rows.all()) {
-                if (before.find(type.type().number()).isEmpty()) {
-                    IndexBackfill.begin(tx, space, type);
-                }
-            }
+            SchemaMigration.follow(tx, graphContext, into, rows);
         }
+    }
+
+    /** The schema after a restore: the present one if it has only grown, else the earlier one. */
+    static Result restored(
+            Reader reader, GraphContext graphContext, BranchRecord branch, int earlier) {
+        RowMapper present = graphContext.rows(branch.schemaVersion());
+        Schema then = graphContext.rows(earlier).schema();
+        if (earlier == branch.schemaVersion()
+                || Schemas.compare(then, present.schema()).stream()
+                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE)) {
+            return new Result(present.schema(), present, false, List.of());
+        }
+        Schema restored =
+                Schemas.restored(
+                        then, present.schema(), new SchemaHistory(graphContext).all(reader));
+        return new Result(
+                present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
     }
 
     /**
@@ -152,7 +165,7 @@ final class SchemaMerge {
                 .orElseThrow();
     }
 
-    /** Checks for index or unique rules that one side has deleted: their entries are outdated. */
+    /** Checks for indexes that one side has deleted: their entries are outdated. */
     private static void checkDropped(Schema before, Schema side, Schema merged) {
         for (TypeRowCodec rows : new RowMapper(merged).all()) {
             EntityType type = rows.type();
@@ -164,11 +177,10 @@ final class SchemaMerge {
         }
     }
 
-    /** The numbers of the type's constraints with index entries. */
+    /** The numbers of the type's indexes. A merge builds the entries of a unique rule again. */
     private static List<Integer> entered(Schema schema, EntityType type) {
         return schema.find(type.number()).map(EntityType::constraints).orElse(List.of()).stream()
-                .filter(each ->
-                        each instanceof Constraint.Unique || each instanceof Constraint.Index)
+                .filter(Constraint.Index.class::isInstance)
                 .map(Constraint::number)
                 .toList();
     }
@@ -194,9 +206,9 @@ final class SchemaMerge {
         try {
             agree =
                     Schemas.evolve(merged, Schemas.parse("merged schema", Schemas.print(merged)))
-                                    instanceof SchemaPlan.Ready(_, List<SchemaStep> steps)
-                            && steps.stream()
-                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance);
+                            .steps()
+                            .stream()
+                            .allMatch(SchemaStep.ReorderProperties.class::isInstance);
         } catch (HedgerowException _) {
             agree = false;
         }
@@ -250,7 +262,30 @@ final class SchemaMerge {
         var all = new LinkedHashMap<Integer, T>();
         types.apply(ours).forEach(type -> all.put(number.apply(type), type));
         types.apply(theirs).forEach(type -> all.putIfAbsent(number.apply(type), type));
-        return List.copyOf(all.values());
+        return all.values().stream().filter(type -> stays(number.apply(type))).toList();
+    }
+
+    /** A type that one side has dropped goes, unless the other one has changed it. */
+    private boolean stays(int number) {
+        Optional<EntityType> old = base.find(number);
+        if (old.isEmpty() || (ours.find(number).isPresent() && theirs.find(number).isPresent())) {
+            return true;
+        }
+        EntityType kept = ours.find(number).or(() -> theirs.find(number)).orElseThrow();
+        if (!kept.properties().equals(old.get().properties())
+                || !kept.declaredName().equals(old.get().declaredName())) {
+            throw new BothChanged(kept.name());
+        }
+        return false;
+    }
+
+    private NodeType end(EdgeType type, boolean outgoing) {
+        NodeType end = nodes.get(type.end(outgoing).number());
+        if (end == null) {
+            throw new BothChanged(
+                    "%s or its edge type %s".formatted(type.end(outgoing).name(), type.name()));
+        }
+        return end;
     }
 
     private NodeType node(int number) {
@@ -280,8 +315,8 @@ final class SchemaMerge {
                 number,
                 a.name(),
                 pick(old.declaration(), a.declaration(), b.declaration(), a.name()),
-                Objects.requireNonNull(nodes.get(a.from().number())),
-                Objects.requireNonNull(nodes.get(a.to().number())),
+                end(a, true),
+                end(a, false),
                 pick(old.rules(), a.rules(), b.rules(), a.name()),
                 shape(old, a, b),
                 pick(old.annotations(), a.annotations(), b.annotations(), a.name()));
@@ -297,11 +332,19 @@ final class SchemaMerge {
                         Property::number,
                         type);
         refuseTwice(properties.stream().map(Property::name).toList(), type);
+        List<Constraint> constraints = constraints(base, ours, theirs);
+        List<Integer> numbers = properties.stream().map(Property::number).toList();
+        if (!constraints.stream().allMatch(each -> numbers.containsAll(each.properties()))) {
+            throw new BothChanged("a property of %s or its rules".formatted(ours.name()));
+        }
+        var conversions = new HashMap<>(theirs.shape().conversions());
+        conversions.putAll(ours.shape().conversions());
         return new RowDefinition(
                 properties,
                 ours.key().stream().map(Property::number).toList(),
-                constraints(base, ours, theirs),
-                ours.shape().next().max(theirs.shape().next()));
+                constraints,
+                ours.shape().next().max(theirs.shape().next()),
+                conversions);
     }
 
     private static List<Constraint> constraints(
@@ -316,12 +359,6 @@ final class SchemaMerge {
                             ranges(ours, number),
                             ranges(theirs, number),
                             ours.name() + "." + property);
-            boolean addedOnBoth =
-                    base.shape().find(number).isEmpty() && theirs.shape().find(number).isPresent();
-            // a rule of one side has checked no value of the other
-            if (addedOnBoth && !rules(ours, number).equals(rules(theirs, number))) {
-                throw new BothChanged("the rules of %s.%s".formatted(ours.name(), property.name()));
-            }
         }
         List<Constraint> all =
                 merged(
@@ -336,15 +373,6 @@ final class SchemaMerge {
         all.forEach(each ->
                 once.merge(each.numbered(0), each, (a, b) -> a.number() < b.number() ? a : b));
         return List.copyOf(once.values());
-    }
-
-    /** The rules that restrict a property. A unique rule counts with the number of its entries. */
-    private static Set<Constraint> rules(EntityType type, int property) {
-        return type.constraints().stream()
-                .filter(each ->
-                        !(each instanceof Constraint.Index) && each.properties().contains(property))
-                .map(each -> each instanceof Constraint.Unique ? each : each.numbered(0))
-                .collect(Collectors.toSet());
     }
 
     private static List<Constraint> ranges(EntityType type, int property) {

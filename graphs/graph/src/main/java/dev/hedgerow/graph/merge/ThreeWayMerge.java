@@ -7,6 +7,9 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.migration.DroppedWrites;
+import dev.hedgerow.graph.migration.MergeSchemas;
+import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ final class ThreeWayMerge {
 
     private static final String OTHER_CHOICE = "choose ours, theirs or a value";
 
+    private final MergeSchemas schemas;
     private final RowMapper rowMapper;
     private final Schema target;
     private final Map<String, Resolution> resolutions;
@@ -44,17 +49,17 @@ final class ThreeWayMerge {
     private long total;
 
     /**
-     * @param target the schema of the target branch. Its merge policies apply, so that the merged
-     *     branch cannot resolve its own conflicts.
+     * The merge policies of the target branch apply, so that the merged branch cannot resolve its
+     * own conflicts.
      */
     ThreeWayMerge(
-            RowMapper rowMapper,
-            Schema target,
+            MergeSchemas schemas,
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
-        this.rowMapper = rowMapper;
-        this.target = target;
+        this.schemas = schemas;
+        this.rowMapper = schemas.rows();
+        this.target = schemas.target();
         this.resolutions = request.resolutions();
         this.otherwise = request.otherwise().orElse(null);
         this.violations = violations;
@@ -131,8 +136,81 @@ final class ThreeWayMerge {
         };
     }
 
-    /** The merged row. In a conflict, it has our value. */
+    /**
+     * The merged row, checked against the rules that only one side had. In a conflict, it has our
+     * value.
+     */
     @Nullable Map<Integer, Object> merge(RowVersions row) {
+        Map<Integer, Object> merged = choose(row);
+        return merged == null ? null : checked(row.ref(), merged);
+    }
+
+    /** Checks a row that the result has. */
+    Map<Integer, Object> checked(Ref ref, Map<Integer, Object> row) {
+        return schemas.checked(ref, row, violations);
+    }
+
+    /** A write to a dropped part is a conflict that only the side of the drop can win. */
+    void dropped(DroppedWrites.Write write, boolean byOurs) {
+        int number = write.property().map(Property::number).orElse(RowVersions.WHOLE_ROW);
+        Map<Integer, Object> other = write.property().isEmpty() ? null : Map.of();
+        var row =
+                new RowVersions(
+                        write.ref(),
+                        write.base(),
+                        byOurs ? write.values() : other,
+                        byOurs ? other : write.values());
+        EntityKey key = write.rows().key(write.ref());
+        String id = key + write.property().map(property -> "." + property.name()).orElse("");
+        String digest = ConflictDigest.of(write.rows().of(write.ref()), row, number);
+        String problem =
+                "%s: %s was %s"
+                        .formatted(
+                                key,
+                                write.property().map(Property::name).orElse("it"),
+                                (write.property().isEmpty()
+                                                ? "changed %s, and its type was dropped or got a new key %s"
+                                                : "set %s and dropped %s")
+                                        .formatted(
+                                                byOurs ? "here" : "there",
+                                                byOurs ? "there" : "here"));
+        Function<@Nullable Map<Integer, Object>, Side> side =
+                values -> {
+                    Map<Integer, Object> shown = RowConverter.shown(JoinedRow.settled(values));
+                    return Side.of(
+                            shown == null || write.property().isEmpty()
+                                    ? write.rows().entity(write.ref(), shown)
+                                    : shown.get(number));
+                };
+        Resolution.Choice choice = choice(id, () -> digest);
+        if (choice == null) {
+            add(
+                    id,
+                    () ->
+                            new ConflictRow(
+                                    new MergeConflict(
+                                            id,
+                                            key,
+                                            write.property().map(Property::name),
+                                            side.apply(row.base()),
+                                            side.apply(row.ours()),
+                                            side.apply(row.theirs()),
+                                            digest,
+                                            problem),
+                                    row,
+                                    number));
+        } else if (!(byOurs
+                ? choice instanceof Resolution.Theirs
+                : choice instanceof Resolution.Ours)) {
+            violations.add(
+                    id,
+                    "the merged schema has no place for this write",
+                    "choose %s to discard it, or restore what was dropped"
+                            .formatted(byOurs ? "theirs" : "ours"));
+        }
+    }
+
+    private @Nullable Map<Integer, Object> choose(RowVersions row) {
         var base = row.base();
         var ours = row.ours();
         var theirs = row.theirs();
@@ -192,7 +270,10 @@ final class ThreeWayMerge {
                         .flatMap(type -> type.shape().find(property.number()))
                         .map(Property::merge)
                         .orElse(MergePolicy.MANUAL);
-        if (choice == null && policy != MergePolicy.MANUAL) {
+        boolean converts =
+                !(values.ours() instanceof RowConverter.Failed
+                        || values.theirs() instanceof RowConverter.Failed);
+        if (choice == null && policy != MergePolicy.MANUAL && converts) {
             return MergedValue.of(policy, values.ours(), values.theirs());
         }
         return switch (choice) {
@@ -221,13 +302,17 @@ final class ThreeWayMerge {
                         key + "." + property.name(),
                         key,
                         Optional.of(property.name()),
-                        Side.of(base),
-                        Side.of(values.ours()),
-                        Side.of(values.theirs()),
+                        shown(base),
+                        shown(values.ours()),
+                        shown(values.theirs()),
                         digest(row, property.number()),
                         "%s: both branches changed %s".formatted(key, property.name())),
                 row,
                 property.number());
+    }
+
+    private static Side shown(@Nullable Object value) {
+        return Side.of(value instanceof RowConverter.Failed failed ? failed.input() : value);
     }
 
     private @Nullable Object typed(Property property, @Nullable Object raw, String id) {
@@ -281,9 +366,12 @@ final class ThreeWayMerge {
                         key.toString(),
                         key,
                         Optional.empty(),
-                        Side.of(rowMapper.entity(row.ref(), JoinedRow.settled(row.base()))),
-                        Side.of(rowMapper.entity(row.ref(), row.ours())),
-                        Side.of(rowMapper.entity(row.ref(), row.theirs())),
+                        Side.of(
+                                rowMapper.entity(
+                                        row.ref(),
+                                        RowConverter.shown(JoinedRow.settled(row.base())))),
+                        Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.ours()))),
+                        Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.theirs()))),
                         digest(row, RowVersions.WHOLE_ROW),
                         key + ": " + problem),
                 row,

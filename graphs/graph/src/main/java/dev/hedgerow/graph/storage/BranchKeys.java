@@ -110,6 +110,16 @@ public final class BranchKeys {
         return key(root.with("y", type, index));
     }
 
+    /** The progress of the backfill for a pending schema. */
+    public Key migration() {
+        return key(root.with("p", 0));
+    }
+
+    /** The time until which that backfill waits for a long transaction. */
+    public Key migrationPause() {
+        return key(root.with("q"));
+    }
+
     /** The counter of the type: nodes or edges that the branch has in addition to its ancestors. */
     public Key count(int type) {
         return key(root.with("c", type));
@@ -175,9 +185,11 @@ public final class BranchKeys {
 
     /**
      * The key ranges that a bulk load writes: rows, their derived entries, and its changed keys.
+     * With the progress of a schema change among them, that waits for the load.
      */
     public List<KeyRange> loaded() {
-        return List.of(range("n"), range("e"), range("i"), range("u"), range("x"), range("k"));
+        return List.of(
+                range("n"), range("e"), range("i"), range("u"), range("x"), range("k"), range("p"));
     }
 
     /** The key ranges that contain rows: nodes, edges in both directions, and unique entries. */

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -101,6 +102,19 @@ public final class BranchOverlay {
 
     public Iterable<Entry> scan(Function<BranchKeys, KeyRange> range) {
         return scan(range, Reader.PAGE);
+    }
+
+    /** The number of stored rows of the type. Every layer counts its own inserts and deletes. */
+    public long count(EntityType type) {
+        return layers.stream()
+                .flatMap(layer -> layer.reader().get(layer.space().count(type.number())).stream())
+                .mapToLong(Transaction::counter)
+                .sum();
+    }
+
+    /** The version of the schema in this state. */
+    public int schemaVersion() {
+        return newestCommit("").orElseThrow().schemaVersion();
     }
 
     /** The newest commit that this state contains. */

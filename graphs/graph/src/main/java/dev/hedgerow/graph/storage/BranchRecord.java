@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param number never used again in the graph
  * @param ancestors the parent first, then its parent, up to main
+ * @param pendingVersion the schema that a running change will commit; 0 for none
  */
 public record BranchRecord(
         String name,
@@ -24,7 +25,8 @@ public record BranchRecord(
         String actor,
         CommitTimestamp created,
         List<Ancestor> ancestors,
-        Branch.Rules rules) {
+        Branch.Rules rules,
+        int pendingVersion) {
     /** The maximum depth of nested branches. A read can look in each of them. */
     public static final int DEPTH_MAX = 16;
 
@@ -39,6 +41,18 @@ public record BranchRecord(
 
     public BranchRecord {
         ancestors = List.copyOf(ancestors);
+    }
+
+    /** A branch without a pending schema. */
+    public BranchRecord(
+            String name,
+            long number,
+            int schemaVersion,
+            String actor,
+            CommitTimestamp created,
+            List<Ancestor> ancestors,
+            Branch.Rules rules) {
+        this(name, number, schemaVersion, actor, created, ancestors, rules, 0);
     }
 
     /** The layers below a branch that starts at this timestamp. */
@@ -79,14 +93,20 @@ public record BranchRecord(
                 .orElse(name);
     }
 
-    /** The same branch with another schema version. */
+    public BranchRecord withPending(int version) {
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, ancestors, rules, version);
+    }
+
+    /** The same branch with another schema version, and none pending. */
     public BranchRecord withSchema(int version) {
         return new BranchRecord(name, number, version, actor, created, ancestors, rules);
     }
 
     /** The same branch with other rules. */
     public BranchRecord withRules(Branch.Rules next) {
-        return new BranchRecord(name, number, schemaVersion, actor, created, ancestors, next);
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, ancestors, next, pendingVersion);
     }
 
     /** The stored value. For a new branch, the commit fills in the timestamp of the creation. */
@@ -103,7 +123,8 @@ public record BranchRecord(
                 forks,
                 rules.isProtected(),
                 rules.allowsSelfMerge(),
-                rules.isPrivate());
+                rules.isPrivate(),
+                pendingVersion);
     }
 
     public static BranchRecord decode(String name, Tuple value) {
@@ -119,7 +140,8 @@ public record BranchRecord(
                 value.string(2),
                 value.stamp(3),
                 ancestors,
-                new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)));
+                new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)),
+                Math.toIntExact(value.number(8)));
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND. */

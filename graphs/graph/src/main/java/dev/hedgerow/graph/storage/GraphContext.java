@@ -27,4 +27,11 @@ public record GraphContext(
     public RowMapper rows(int version) {
         return schemas.rows(store, id, version);
     }
+
+    /** The row mapper for writers of a branch, who also obey its pending schema. */
+    public RowMapper rows(BranchRecord branch) {
+        return branch.pendingVersion() == 0
+                ? rows(branch.schemaVersion())
+                : schemas.pending(this, branch);
+    }
 }

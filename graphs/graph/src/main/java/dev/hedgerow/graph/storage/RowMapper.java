@@ -7,6 +7,9 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.migration.DegreeLimit;
+import dev.hedgerow.graph.migration.PendingChange;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.write.ChangeSet;
@@ -33,14 +36,52 @@ public final class RowMapper {
     private final Schema schema;
     private final Map<Integer, TypeRowCodec> types = new HashMap<>();
 
+    private final PendingChange pending;
+    private final List<DegreeLimit> minima;
+
     public RowMapper(Schema schema) {
+        this(schema, PendingChange.NONE);
+    }
+
+    RowMapper(Schema schema, PendingChange pending) {
+        this.pending = pending;
         this.schema = schema;
         schema.storedNodes().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
         schema.edges().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
+        Stream<DegreeLimit> own =
+                schema.edges().stream()
+                        .flatMap(type ->
+                                Stream.of(true, false)
+                                        .map(outgoing -> DegreeLimit.of(schema, type, outgoing)));
+        minima =
+                Stream.concat(own, pending.limits().stream())
+                        .filter(limit -> limit.allowed().min() > 0)
+                        .distinct()
+                        .toList();
     }
 
     public Schema schema() {
         return schema;
+    }
+
+    /** What writers must obey in addition to the schema. */
+    public PendingChange pending() {
+        return pending;
+    }
+
+    /** The limits of both schemas that a new node without edges violates. */
+    public List<DegreeLimit> minima() {
+        return minima;
+    }
+
+    /** The values of an entry in a unique rule of either schema, for messages. */
+    public String describe(int type, Tuple taken) {
+        TypeChange change = pending.of(type);
+        boolean isNew =
+                change != null
+                        && change.uniques().keySet().stream()
+                                .anyMatch(unique -> unique.number() == taken.number(0));
+        return change != null && isNew ? change.describe(taken) : of(type).describe(taken);
     }
 
     /** The types that the schema declares, in its order, nodes first. */
@@ -106,7 +147,7 @@ public final class RowMapper {
     }
 
     public Node node(NodeRef ref, Entry entry) {
-        return node(ref, values(ref, entry.value()), entry.stamp());
+        return node(ref, values(ref, entry.value()), TypeRowCodec.version(entry));
     }
 
     private Node node(NodeRef ref, Map<Integer, Object> values, CommitTimestamp version) {
@@ -119,7 +160,7 @@ public final class RowMapper {
     }
 
     public Edge edge(EdgeRef ref, Entry entry) {
-        return edge(ref, values(ref, entry.value()), entry.stamp());
+        return edge(ref, values(ref, entry.value()), TypeRowCodec.version(entry));
     }
 
     private Edge edge(EdgeRef ref, Map<Integer, Object> values, CommitTimestamp version) {

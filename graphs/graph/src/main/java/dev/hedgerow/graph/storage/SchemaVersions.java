@@ -2,6 +2,9 @@ package dev.hedgerow.graph.storage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.migration.PendingChange;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -17,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The schema versions of graphs. They are counted for each graph over all branches, and each
@@ -28,6 +32,45 @@ public final class SchemaVersions {
 
     private final Cache<Version, RowMapper> kept = cache();
     private final Cache<Follower, Integer> followed = cache();
+
+    private final Cache<Version, RowMapper> pending = cache();
+    private final LongAdder backfilled = new LongAdder();
+    private final Graphs.Expressions expressions;
+
+    public SchemaVersions(Graphs.Expressions expressions) {
+        this.expressions = expressions;
+    }
+
+    /** The rows that this node has checked or converted for pending versions. */
+    public LongAdder backfilled() {
+        return backfilled;
+    }
+
+    public Graphs.Expressions expressions() {
+        return expressions;
+    }
+
+    /**
+     * The mapper for writers of a branch with a pending version, which has only one predecessor.
+     */
+    RowMapper pending(GraphContext context, BranchRecord branch) {
+        var version = new Version(context.id(), branch.pendingVersion());
+        RowMapper known = pending.getIfPresent(version);
+        if (known == null) {
+            RowMapper current = context.rows(branch.schemaVersion());
+            RowMapper target = context.rows(branch.pendingVersion());
+            known =
+                    new RowMapper(
+                            current.schema(),
+                            PendingChange.of(
+                                    new SchemaHistory(context),
+                                    current,
+                                    target,
+                                    Schemas.compare(current.schema(), target.schema())));
+            pending.put(version, known);
+        }
+        return known;
+    }
 
     private record Version(GraphId graph, int number) {}
 

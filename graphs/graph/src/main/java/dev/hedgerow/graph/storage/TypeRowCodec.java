@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
@@ -7,7 +8,9 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class TypeRowCodec {
     /** The first byte of a row. A row is never empty, because an empty value is a tombstone. */
     private static final byte FORMAT = 1;
+
+    /** The first byte of a row that was written without a commit. Its last pair is its version. */
+    private static final byte REWRITTEN = 2;
 
     private final EntityType type;
     private final RowCheck check;
@@ -68,7 +74,30 @@ public final class TypeRowCodec {
 
     /** Encodes the row. A null is written if the property would get its default without it. */
     public byte[] encode(Map<Integer, Object> values) {
-        byte[] tuple = codec.encode(values).encode();
+        return stored(codec.encode(values));
+    }
+
+    /** A row for a backfill, which makes no commit and so must keep the version of the old row. */
+    public static byte[] rewritten(byte[] row, Entry old) {
+        byte[] version = Tuple.of(Integer.MAX_VALUE, version(old).value()).encode();
+        byte[] rewritten =
+                ByteBuffer.allocate(row.length + version.length).put(row).put(version).array();
+        rewritten[0] = REWRITTEN;
+        return rewritten;
+    }
+
+    /** The commit that wrote a row. */
+    public static CommitTimestamp version(Entry row) {
+        if (row.value().length == 0 || row.value()[0] != REWRITTEN) {
+            return row.stamp();
+        }
+        Tuple pairs = Tuple.decode(row.value(), 1);
+        return new CommitTimestamp(pairs.number(pairs.size() - 1));
+    }
+
+    /** The stored form of the result of a {@link RowCodec}. */
+    public static byte[] stored(Tuple pairs) {
+        byte[] tuple = pairs.encode();
         var row = new byte[1 + tuple.length];
         row[0] = FORMAT;
         System.arraycopy(tuple, 0, row, 1, tuple.length);

@@ -31,6 +31,12 @@ public class Violations {
         add(new Violation(place, problem, fix));
     }
 
+    /** Adds the problems of another check, also those that it has only counted. */
+    public final void addAll(WriteOutcome.Rejected other) {
+        other.violations().forEach(this::add);
+        total += other.total() - other.violations().size();
+    }
+
     public boolean isEmpty() {
         return total == 0;
     }

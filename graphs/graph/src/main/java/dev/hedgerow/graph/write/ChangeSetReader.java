@@ -6,6 +6,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
@@ -45,7 +46,7 @@ public final class ChangeSetReader {
                         ref,
                         place,
                         rowMapper.values(ref, stored.get().value()),
-                        stored.get().stamp());
+                        TypeRowCodec.version(stored.get()));
     }
 
     private Optional<Entry> stored(Ref ref) {

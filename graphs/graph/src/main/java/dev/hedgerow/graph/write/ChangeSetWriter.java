@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.Ref;
@@ -15,6 +16,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -58,7 +60,7 @@ final class ChangeSetWriter {
         if (after == null) {
             remove(tx, branchOverlay, key);
         } else {
-            tx.put(key, rowMapper.encode(entry.ref(), after));
+            tx.put(key, stored(entry, after));
         }
         index(entry);
         if (entry.isNew() || entry.isGone()) {
@@ -67,6 +69,13 @@ final class ChangeSetWriter {
         }
         tally.add(rowMapper.typeName(entry.ref()), entry.kind());
         changed.add(new ChangedKey(entry.kind(), entry.ref()));
+    }
+
+    private byte[] stored(StagedEntity entry, Map<Integer, Object> after) {
+        TypeChange change = rowMapper.pending().of(entry.ref().type());
+        return change == null
+                ? rowMapper.encode(entry.ref(), after)
+                : change.prepare(after, entry.place(), _ -> {}).orElseThrow().stored();
     }
 
     /** Writes index entries without a read, so that a backfill never conflicts with a writer. */

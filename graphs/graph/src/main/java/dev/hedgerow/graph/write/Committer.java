@@ -5,6 +5,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.migration.RowBackfill;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -14,11 +15,14 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Commits writes. One attempt reads the row of the branch (which names the schema) and what the
@@ -30,6 +34,11 @@ public final class Committer {
     static final int COARSE_ROWS = 20_000;
 
     public static final int CONFLICT_KEYS_MAX = 100;
+
+    /** After conflicts for this time, a backfill pauses for a multiple of it. */
+    private static final Duration LONG = Duration.ofMillis(100);
+
+    private static final int PAUSE_FACTOR = 3;
 
     private final GraphContext graphContext;
 
@@ -56,12 +65,52 @@ public final class Committer {
         }
     }
 
+    /**
+     * A transaction that takes long conflicts with the backfill of a schema change again and again.
+     */
+    private static final class Overtaken extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient BranchKeys space;
+        private final Duration spent;
+
+        Overtaken(BranchKeys space, Duration spent) {
+            super("overtaken", null, false, false);
+            this.space = space;
+            this.spent = spent;
+        }
+    }
+
     public WriteOutcome commit(CommitRequest request, TypedRows typed) {
+        try {
+            return commit(request, typed, true);
+        } catch (Overtaken overtaken) {
+            RowBackfill.pause(
+                    graphContext, overtaken.space, overtaken.spent.multipliedBy(PAUSE_FACTOR));
+            return commit(request, typed, false);
+        }
+    }
+
+    private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
+        Clock clock = graphContext.environment().clock();
+        long begun = clock.nanos();
+        var attempts = new int[1];
+        Function<Transaction, Result> function =
+                tx -> {
+                    BranchRecord branch =
+                            BranchRecord.read(tx, graphContext.id(), request.branch());
+                    if (attempts[0]++ > 0 && mayPause && branch.pendingVersion() != 0) {
+                        var spent = Duration.ofNanos(clock.nanos() - begun);
+                        if (spent.compareTo(LONG) > 0) {
+                            throw new Overtaken(
+                                    new BranchKeys(graphContext.id(), branch.number()), spent);
+                        }
+                    }
+                    return attempt(tx, branch, request, typed);
+                };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
-            return switch (graphContext
-                    .store()
-                    .transact(options, tx -> attempt(tx, request, typed))) {
+            return switch (graphContext.store().transact(options, function)) {
                 case Outcome.Committed<Result>(Result done, CommitTimestamp commitTimestamp) ->
                         new Committed(
                                 done.unchanged().orElse(commitTimestamp), done.counts(), false);
@@ -73,8 +122,8 @@ public final class Committer {
         }
     }
 
-    private Result attempt(Transaction tx, CommitRequest request, TypedRows typed) {
-        BranchRecord branch = BranchRecord.read(tx, graphContext.id(), request.branch());
+    private Result attempt(
+            Transaction tx, BranchRecord branch, CommitRequest request, TypedRows typed) {
         if (branch.schemaVersion() != typed.rows().schema().version()) {
             throw new SchemaChanged(branch.schemaVersion());
         }
@@ -83,7 +132,7 @@ public final class Committer {
         }
         BranchOverlay branchOverlay = layers(tx, branch, typed);
         request.ifHead().ifPresent(requested -> checkHead(tx, branch, branchOverlay, requested));
-        RowMapper rowMapper = typed.rows();
+        RowMapper rowMapper = graphContext.rows(branch);
         request.reads()
                 .ifPresent(
                         reads -> ReadCheck.check(tx, graphContext.id(), branch, rowMapper, reads));
@@ -137,6 +186,7 @@ public final class Committer {
                                     requested,
                                     CONFLICT_KEYS_MAX)
                             .stream()
+                            .filter(ref -> rowMapper.schema().find(ref.type()).isPresent())
                             .limit(CONFLICT_KEYS_MAX)
                             .map(ref -> rowMapper.key(ref).toString())
                             .toList();

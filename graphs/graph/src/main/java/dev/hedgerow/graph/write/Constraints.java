@@ -1,6 +1,8 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.migration.DegreeLimit;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -12,6 +14,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Tuple;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -42,6 +45,11 @@ public final class Constraints {
                 endpoint(entry, edge, changeSet.from(edge), true);
                 endpoint(entry, edge, changeSet.to(edge), false);
             }
+            TypeChange change = rowMapper.pending().of(entry.ref().type());
+            Map<Integer, Object> after = entry.after();
+            if (change != null && after != null && entry.isChanged()) {
+                var _ = change.prepare(after, entry.place(), violations::add);
+            }
         }
         cardinality();
         uniqueness.check(violations);
@@ -55,17 +63,8 @@ public final class Constraints {
         }
     }
 
-    /**
-     * One end of some edges, whose number may have changed.
-     *
-     * @param type the first of the types that are counted together
-     */
-    private record End(int type, Tuple node, boolean outgoing) {}
-
-    private End end(EdgeType type, Tuple node, boolean outgoing) {
-        int first = rowMapper.schema().countedTogether(type, outgoing).getFirst().number();
-        return new End(first, node, outgoing);
-    }
+    /** A node whose number of edges may have changed. */
+    private record End(DegreeLimit limit, Tuple node) {}
 
     private void cardinality() {
         var touched = new LinkedHashMap<End, String>();
@@ -83,46 +82,45 @@ public final class Constraints {
 
     private void touch(Map<End, String> touched, EdgeRef edge, String place) {
         EdgeType type = rowMapper.schema().edge(edge.type());
-        if (type.outgoing().isLimited()) {
-            touched.putIfAbsent(end(type, edge.from(), true), place);
-        }
-        if (type.incoming().isLimited()) {
-            touched.putIfAbsent(end(type, edge.to(), false), place);
+        for (boolean outgoing : List.of(true, false)) {
+            Tuple node = outgoing ? edge.from() : edge.to();
+            if (type.cardinality(outgoing).isLimited()) {
+                touched.putIfAbsent(
+                        new End(DegreeLimit.of(rowMapper.schema(), type, outgoing), node), place);
+            }
+            for (DegreeLimit limit : rowMapper.pending().limits()) {
+                if (limit.counts(edge.type(), outgoing)) {
+                    touched.putIfAbsent(new End(limit, node), place);
+                }
+            }
         }
     }
 
     private void touch(Map<End, String> touched, NodeRef node, String place) {
-        for (EdgeType type : rowMapper.schema().edges()) {
-            if (type.outgoing().min() > 0 && type.from().number() == node.type()) {
-                touched.putIfAbsent(end(type, node.key(), true), place);
-            }
-            if (type.incoming().min() > 0 && type.to().number() == node.type()) {
-                touched.putIfAbsent(end(type, node.key(), false), place);
+        for (DegreeLimit limit : rowMapper.minima()) {
+            if (limit.end().number() == node.type()) {
+                touched.putIfAbsent(new End(limit, node.key()), place);
             }
         }
     }
 
     private void count(End end, String place) {
-        EdgeType type = rowMapper.schema().edge(end.type());
-        NodeRef node = rowMapper.endOf(end.type(), end.node(), end.outgoing());
-        if (!reader.exists(node)) {
+        DegreeLimit limit = end.limit();
+        if (!reader.exists(new NodeRef(limit.end().number(), end.node()))) {
             return;
         }
-        Cardinality allowed = type.cardinality(end.outgoing());
-        int enough = allowed.isBounded() ? allowed.max() + 1 : allowed.min();
+        int enough = limit.enough();
         int count = 0;
-        for (EdgeType pair : rowMapper.schema().countedTogether(type, end.outgoing())) {
-            if (count < enough) {
+        for (int pair : limit.counted()) {
+            // a pair that only the pending schema has is empty
+            if (count < enough && rowMapper.schema().find(pair).isPresent()) {
                 count +=
-                        end.outgoing()
-                                ? reader.outgoing(pair.number(), end.node(), enough - count)
-                                : reader.incoming(pair.number(), end.node(), enough - count);
+                        limit.outgoing()
+                                ? reader.outgoing(pair, end.node(), enough - count)
+                                : reader.incoming(pair, end.node(), enough - count);
             }
         }
-        boolean over = allowed.isBounded() && count > allowed.max();
-        if (over || count < allowed.min()) {
-            violations.add(miscounted(place, rowMapper.key(node), type, end.outgoing(), count));
-        }
+        limit.check(rowMapper, end.node(), count, () -> place).ifPresent(violations::add);
     }
 
     /** Reports a node with too many or too few edges of a type. */

@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.Violation;
@@ -44,6 +44,7 @@ public final class Uniqueness {
         for (StagedEntity entry : changeSet.all()) {
             if (entry.isChanged()) {
                 rowMapper.of(entry.ref()).uniques().forEach(unique -> collect(entry, unique));
+                collectPending(entry);
             }
         }
     }
@@ -53,6 +54,25 @@ public final class Uniqueness {
                 rowMapper.of(entry.ref()).unique(unique, entry.ref(), entry.before());
         Optional<Tuple> after =
                 rowMapper.of(entry.ref()).unique(unique, entry.ref(), entry.after());
+        collect(entry, before, after);
+    }
+
+    private void collectPending(StagedEntity entry) {
+        TypeChange change = rowMapper.pending().of(entry.ref().type());
+        if (change == null) {
+            return;
+        }
+        for (Constraint.Unique unique : change.uniques().keySet()) {
+            collect(
+                    entry,
+                    change.held(branchOverlay, unique, entry.ref(), entry.before()),
+                    Optional.ofNullable(entry.after())
+                            .flatMap(row -> change.prepare(row, entry.place(), _ -> {}))
+                            .flatMap(row -> row.unique(unique, entry.ref())));
+        }
+    }
+
+    private void collect(StagedEntity entry, Optional<Tuple> before, Optional<Tuple> after) {
         if (before.equals(after)) {
             return;
         }
@@ -96,13 +116,13 @@ public final class Uniqueness {
     }
 
     private void report(Violations violations, Claim claim, Ref holder) {
-        TypeRowCodec type = rowMapper.of(claim.entry().ref());
+
         violations.add(
                 alike(
                         claim.entry().place(),
                         rowMapper.key(claim.entry().ref()),
                         rowMapper.key(holder),
-                        type.describe(claim.values())));
+                        rowMapper.describe(holder.type(), claim.values())));
     }
 
     /** Reports two nodes or edges with the same unique values. */

@@ -27,10 +27,12 @@ final class AnnotationRules {
                     "check",
                     "embed",
                     "merge",
+                    Annotation.CONVERT,
                     RENAME_FROM,
                     "description",
                     "instruction");
-    private static final Set<String> TEXTS = Set.of("description", "instruction", RENAME_FROM);
+    private static final Set<String> TEXTS =
+            Set.of("description", "instruction", RENAME_FROM, Annotation.CONVERT);
 
     /** The position of an annotation. */
     enum AnnotationPosition {

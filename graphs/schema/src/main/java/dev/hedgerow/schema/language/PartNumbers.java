@@ -3,15 +3,19 @@ package dev.hedgerow.schema.language;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Changes the numbers of types, properties and rules in a schema. */
-final class PartNumbers {
+public final class PartNumbers {
     private PartNumbers() {}
 
     /** The constraint with the new numbers of its properties. */
@@ -61,5 +65,47 @@ final class PartNumbers {
                 type.rules(),
                 shape,
                 type.annotations());
+    }
+
+    /** See {@link dev.hedgerow.schema.Schemas#restored}. */
+    public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
+        Map<String, NodeType> nodes = new LinkedHashMap<>();
+        for (NodeType type : earlier.nodes()) {
+            nodes.put(type.name(), with(type, type.number(), restored(type, current, versions)));
+        }
+        return new Schema(
+                versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
+                versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow(),
+                earlier.interfaces(),
+                List.copyOf(nodes.values()),
+                earlier.edges().stream()
+                        .map(type ->
+                                with(type, type.number(), restored(type, current, versions), nodes))
+                        .toList());
+    }
+
+    private static RowDefinition restored(EntityType type, Schema current, List<Schema> versions) {
+        RowDefinition.NextNumbers next = next(type, versions);
+        List<Constraint> maintained =
+                current.find(type.number()).map(EntityType::constraints).orElse(List.of());
+        int number = next.constraint();
+        var constraints = new ArrayList<Constraint>();
+        for (Constraint each : type.constraints()) {
+            constraints.add(maintained.contains(each) ? each : each.numbered(number++));
+        }
+        return new RowDefinition(
+                type.properties(),
+                type.key().stream().map(Property::number).toList(),
+                constraints,
+                new RowDefinition.NextNumbers(next.property(), number),
+                type.shape().conversions());
+    }
+
+    /** The numbers that no version of the type has used. */
+    static RowDefinition.NextNumbers next(EntityType type, List<Schema> versions) {
+        return versions.stream()
+                .flatMap(version -> version.find(type.number()).stream())
+                .map(each -> each.shape().next())
+                .reduce(type.shape().next(), RowDefinition.NextNumbers::max);
     }
 }

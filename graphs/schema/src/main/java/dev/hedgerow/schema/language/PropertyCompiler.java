@@ -101,6 +101,11 @@ final class PropertyCompiler {
         switch (annotation.name()) {
             case "embed" -> embed(type, mark, argument, siblings);
             case "merge" -> merge(type, mark, argument);
+            case Annotation.CONVERT -> {
+                if (!annotation.options().isEmpty()) {
+                    problems.report(mark.name(), "@convert has no options", "remove them");
+                }
+            }
             case AnnotationRules.RENAME_FROM -> {
                 if (argument.equals(syntax.name().text())) {
                     problems.report(

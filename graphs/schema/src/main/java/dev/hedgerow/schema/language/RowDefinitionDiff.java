@@ -4,6 +4,7 @@ import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.RowDefinition.Conversion;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
@@ -14,8 +15,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Plans the changes of properties and rules of one type. */
 final class RowDefinitionDiff {
@@ -23,34 +27,41 @@ final class RowDefinitionDiff {
 
     private final EntityType before;
     private final EntityType after;
-    private final SchemaDiffResult schemaDiffResult;
+    private final int version;
+    private final Lineage lineage;
+    private final boolean byNumber;
+    private final List<SchemaStep> steps;
     private final Map<Integer, Integer> moved = new HashMap<>();
     private final Set<Integer> kept = new HashSet<>();
-    private final List<EntityType> versions;
-    private final boolean byNumber;
+
+    /** The numbers of old properties after the change; another one if they are converted. */
+    private final Map<Integer, Integer> successors = new HashMap<>();
+
+    private final Map<Integer, Conversion> conversions;
     private int nextProperty;
     private int nextConstraint;
 
     /**
-     * @param versions of the type on all branches, oldest first
+     * @param version of the schema that has {@code before}
      * @param byNumber whether {@code after} has its numbers already; otherwise names identify its
      *     properties
+     * @param steps receives the steps
      */
     RowDefinitionDiff(
             EntityType before,
             EntityType after,
-            List<EntityType> versions,
+            int version,
+            Lineage lineage,
             boolean byNumber,
-            SchemaDiffResult schemaDiffResult) {
+            List<SchemaStep> steps) {
         this.before = before;
         this.after = after;
-        this.schemaDiffResult = schemaDiffResult;
-        this.versions = versions;
+        this.version = version;
+        this.lineage = lineage;
         this.byNumber = byNumber;
-        RowDefinition.NextNumbers next =
-                versions.stream()
-                        .map(type -> type.shape().next())
-                        .reduce(before.shape().next(), RowDefinition.NextNumbers::max);
+        this.steps = steps;
+        this.conversions = new HashMap<>((byNumber ? after : before).shape().conversions());
+        RowDefinition.NextNumbers next = PartNumbers.next(before, lineage.versions());
         this.nextProperty = next.property();
         this.nextConstraint = next.constraint();
     }
@@ -64,11 +75,8 @@ final class RowDefinitionDiff {
             properties.add(numbered);
         }
         for (Property property : before.properties()) {
-            if (!kept.contains(property.number())) {
-                schemaDiffResult.drop(
-                        new SchemaStep.DropProperty(before, property),
-                        before.name() + "." + property.name(),
-                        "the property would be dropped with its values");
+            if (!successors.containsKey(property.number())) {
+                steps.add(new SchemaStep.DropProperty(before, property));
             }
         }
         List<Integer> order =
@@ -78,18 +86,16 @@ final class RowDefinitionDiff {
                         .map(Property::number)
                         .filter(kept::contains)
                         .toList())) {
-            schemaDiffResult.step(new SchemaStep.ReorderProperties(after));
+            steps.add(new SchemaStep.ReorderProperties(after));
         }
         List<Integer> key = after.key().stream().map(this::number).toList();
-        if (!key.equals(before.key().stream().map(Property::number).toList())) {
-            schemaDiffResult.refuse(after.name(), "the key would change", "add another type");
-        }
         List<Constraint> constraints = constraints();
         return new RowDefinition(
                 properties,
                 key,
                 constraints,
-                new RowDefinition.NextNumbers(nextProperty, nextConstraint));
+                new RowDefinition.NextNumbers(nextProperty, nextConstraint),
+                conversions);
     }
 
     private int number(Property requested) {
@@ -108,12 +114,75 @@ final class RowDefinitionDiff {
                                 .renamedFrom()
                                 .filter(name -> after.property(name).isEmpty())
                                 .flatMap(before::property);
+        if (byNumber
+                ? old.isEmpty() && conversions.containsKey(requested.number())
+                : converts(old, requested)) {
+            return converted(byNumber ? replaced(requested) : old, requested);
+        }
         if (old.isEmpty()) {
             return added(requested);
         }
         Property numbered = PartNumbers.with(requested, old.get().number(), old.get().filler());
         kept.add(numbered.number());
+        successors.put(numbered.number(), numbered.number());
         changed(old.get(), numbered);
+        return numbered;
+    }
+
+    /** The expression, unless it has run already: a schema can be applied twice. */
+    private static Optional<String> expression(Optional<Property> old, Property requested) {
+        return requested
+                .convertedBy()
+                .filter(text -> old.flatMap(Property::convertedBy).filter(text::equals).isEmpty());
+    }
+
+    private static boolean converts(Optional<Property> old, Property requested) {
+        return expression(old, requested).isPresent()
+                || old.map(Property::type)
+                        .filter(type ->
+                                !type.equals(requested.type())
+                                        && !widens(type, requested.type())
+                                        && !narrows(type, requested.type()))
+                        .isPresent();
+    }
+
+    private Optional<Property> replaced(Property converted) {
+        return Optional.ofNullable(conversions.get(converted.number()))
+                .map(Conversion::replaces)
+                .filter(number -> after.shape().find(number).isEmpty())
+                .flatMap(before.shape()::find);
+    }
+
+    private Property converted(Optional<Property> old, Property requested) {
+        Property numbered = requested;
+        if (!byNumber) {
+            var conversion =
+                    new Conversion(
+                            version,
+                            old.map(Property::number).orElse(0),
+                            expression(old, requested));
+            int number = twin(requested, Optional.of(conversion)).orElseGet(() -> nextProperty++);
+            conversions.put(
+                    number,
+                    lineage.of(before.number())
+                            .map(type -> type.shape().conversions().get(number))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(conversion));
+            numbered = PartNumbers.with(requested, number, Optional.empty());
+        }
+        if (old.isPresent()) {
+            successors.put(old.get().number(), numbered.number());
+            if (!old.get().name().equals(numbered.name())) {
+                steps.add(new SchemaStep.RenameProperty(after, old.get(), numbered.name()));
+            }
+        }
+        steps.add(
+                new SchemaStep.ConvertProperty(
+                        before,
+                        old,
+                        numbered,
+                        Objects.requireNonNull(conversions.get(numbered.number())).expression()));
         return numbered;
     }
 
@@ -123,16 +192,12 @@ final class RowDefinitionDiff {
                         ? requested
                         : PartNumbers.with(
                                 requested,
-                                twin(requested).orElseGet(() -> nextProperty++),
+                                twin(requested, Optional.empty()).orElseGet(() -> nextProperty++),
                                 requested.defaultValue());
-        if (requested.isRequired()) {
-            schemaDiffResult.refuse(
-                    after.name() + "." + requested.name(),
-                    "existing rows would have no value for the new property",
-                    "write `%s: %s?`, or add @default(…)"
-                            .formatted(requested.name(), requested.type()));
+        steps.add(new SchemaStep.AddProperty(after, numbered));
+        if (!numbered.nullable() && numbered.filler().isEmpty()) {
+            steps.add(new SchemaStep.RequireValue(before, numbered));
         }
-        schemaDiffResult.step(new SchemaStep.AddProperty(after, numbered));
         return numbered;
     }
 
@@ -140,17 +205,43 @@ final class RowDefinitionDiff {
      * The number of the property that another branch has added with this name, and with the same
      * meaning of stored rows. With it, a merge of the branches finds one property.
      */
-    private Optional<Integer> twin(Property requested) {
-        var newest = new LinkedHashMap<Integer, Property>();
-        versions.forEach(
-                type -> type.properties().forEach(each -> newest.put(each.number(), each)));
-        return newest.values().stream()
-                .filter(other -> before.shape().find(other.number()).isEmpty())
-                .filter(other -> other.name().equals(requested.name()))
-                .filter(other -> other.type().equals(requested.type()))
-                .filter(other -> other.filler().equals(requested.defaultValue()))
-                .map(Property::number)
+    private Optional<Integer> twin(Property requested, Optional<Conversion> conversion) {
+        var newest = new LinkedHashMap<Integer, EntityType>();
+        lineage.of(before.number())
+                .forEach(
+                        type -> type.properties().forEach(each -> newest.put(each.number(), type)));
+        Optional<Object> filler =
+                conversion.isPresent() ? Optional.empty() : requested.defaultValue();
+        return newest.entrySet().stream()
+                .filter(each -> !lineage.hadProperty(before.number(), each.getKey()))
+                .filter(each -> {
+                    RowDefinition shape = each.getValue().shape();
+                    Property other = shape.property(each.getKey());
+                    Conversion its = shape.conversions().get(each.getKey());
+                    return other.name().equals(requested.name())
+                            && other.type().equals(requested.type())
+                            && other.filler().equals(filler)
+                            && (its == null
+                                    ? conversion.isEmpty()
+                                    : conversion.filter(own -> isSame(own, its)).isPresent());
+                })
+                .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    /** Whether two conversions compute the same from the same properties. */
+    private boolean isSame(Conversion own, Conversion other) {
+        String text = own.expression().orElse("");
+        Function<EntityType, Map<String, Integer>> inputs =
+                type ->
+                        type.properties().stream()
+                                .filter(each -> text.contains(each.name()))
+                                .collect(Collectors.toMap(Property::name, Property::number));
+        return own.replaces() == other.replaces()
+                && own.expression().equals(other.expression())
+                && lineage.at(other.from(), before.number())
+                        .map(inputs)
+                        .equals(Optional.of(inputs.apply(before)));
     }
 
     /**
@@ -158,8 +249,8 @@ final class RowDefinitionDiff {
      * branch can have outdated entries of any other.
      */
     private Optional<Integer> twin(Constraint requested) {
-        return versions.stream()
-                .filter(_ -> !kept.containsAll(requested.properties()))
+        return lineage.of(before.number())
+                .filter(_ -> !kept.containsAll(requested.properties()) && isAboutNewOnly(requested))
                 .flatMap(type -> type.constraints().stream())
                 .filter(other -> other.numbered(ANY).equals(requested.numbered(ANY)))
                 .map(Constraint::number)
@@ -169,31 +260,25 @@ final class RowDefinitionDiff {
     private void changed(Property old, Property now) {
         String place = after.name() + "." + now.name();
         if (!old.name().equals(now.name())) {
-            schemaDiffResult.step(new SchemaStep.RenameProperty(after, old, now.name()));
+            steps.add(new SchemaStep.RenameProperty(after, old, now.name()));
         }
         if (!old.type().equals(now.type())) {
             if (widens(old.type(), now.type())) {
-                schemaDiffResult.step(new SchemaStep.WidenProperty(after, now, old.type()));
+                steps.add(new SchemaStep.WidenProperty(after, now, old.type()));
             } else {
-                schemaDiffResult.refuse(
-                        place,
-                        "values of %s do not all fit %s".formatted(old.type(), now.type()),
-                        "add another property");
+                steps.add(new SchemaStep.NarrowProperty(before, now, old.type()));
             }
         }
         if (old.nullable() && !now.nullable()) {
-            schemaDiffResult.refuse(
-                    place,
-                    "null would be forbidden, which needs a check of all rows",
-                    SchemaDiffResult.NOT_YET);
+            steps.add(new SchemaStep.RequireValue(before, now));
         } else if (!old.nullable() && now.nullable()) {
-            schemaDiffResult.step(new SchemaStep.AllowNull(after, now));
+            steps.add(new SchemaStep.AllowNull(after, now));
         }
         if (!old.defaultValue().equals(now.defaultValue())) {
-            schemaDiffResult.step(new SchemaStep.ChangeDefault(after, now));
+            steps.add(new SchemaStep.ChangeDefault(after, now));
         }
         if (!old.annotations().equals(now.annotations())) {
-            schemaDiffResult.step(SchemaDiff.notes(place, old.annotations(), now.annotations()));
+            steps.add(SchemaDiff.notes(place, old.annotations(), now.annotations()));
         }
     }
 
@@ -217,9 +302,19 @@ final class RowDefinitionDiff {
         };
     }
 
+    /** Whether the values that fit the new type stay as they are. Those of F32 are rounded. */
+    private static boolean narrows(ValueType from, ValueType to) {
+        if (from instanceof ValueType.ListOf(ValueType one)
+                && to instanceof ValueType.ListOf(ValueType other)) {
+            return narrows(one, other);
+        }
+        return (to != Scalar.F32 && widens(to, from))
+                || (from instanceof ValueType.Enumeration && to instanceof ValueType.Enumeration);
+    }
+
     private List<Constraint> constraints() {
         var result = new ArrayList<Constraint>();
-        var still = new HashSet<Integer>();
+
         for (Constraint requested : after.constraints()) {
             Constraint now = PartNumbers.moved(requested, moved);
             Optional<Constraint> same =
@@ -227,16 +322,18 @@ final class RowDefinitionDiff {
                             .filter(old -> old.numbered(ANY).equals(now.numbered(ANY)))
                             .findFirst();
             if (same.isPresent()) {
-                still.add(same.get().number());
+
                 result.add(same.get());
             } else {
-                int number = twin(now).orElseGet(() -> nextConstraint++);
+                int number =
+                        byNumber ? requested.number() : twin(now).orElseGet(() -> nextConstraint++);
                 result.add(added(now.numbered(number), requested.of(after)));
             }
         }
         for (Constraint old : before.constraints()) {
-            if (!still.contains(old.number())) {
-                schemaDiffResult.step(new SchemaStep.DropConstraint(before, old));
+            Constraint carried = PartNumbers.moved(old, successors).numbered(ANY);
+            if (result.stream().noneMatch(now -> now.numbered(ANY).equals(carried))) {
+                steps.add(new SchemaStep.DropConstraint(before, old));
             }
         }
         return result;
@@ -244,16 +341,13 @@ final class RowDefinitionDiff {
 
     private Constraint added(Constraint now, String words) {
         if (now instanceof Constraint.Index index) {
-            schemaDiffResult.step(new SchemaStep.AddIndex(after, index, words));
+            steps.add(new SchemaStep.AddIndex(after, index, words));
         } else if (before.constraints().stream().anyMatch(old -> implies(old, now))) {
-            schemaDiffResult.step(new SchemaStep.RelaxConstraint(after, now, words));
-        } else if (byNumber || isAboutNewOnly(now)) {
-            schemaDiffResult.step(new SchemaStep.AddRule(after, now, words));
+            steps.add(new SchemaStep.RelaxConstraint(after, now, words));
+        } else if (isAboutNewOnly(now)) {
+            steps.add(new SchemaStep.AddRule(after, now, words));
         } else {
-            schemaDiffResult.refuse(
-                    after.name(),
-                    "a new rule needs a check of all rows: " + words,
-                    SchemaDiffResult.NOT_YET);
+            steps.add(new SchemaStep.CheckRule(before, now, words));
         }
         return now;
     }
@@ -271,9 +365,12 @@ final class RowDefinitionDiff {
 
     private boolean isNewAndEmpty(int property) {
         return !kept.contains(property)
+                && !conversions.containsKey(property)
                 && after.properties().stream()
                         .filter(requested -> number(requested) == property)
-                        .allMatch(requested -> requested.defaultValue().isEmpty());
+                        .allMatch(requested ->
+                                (byNumber ? requested.filler() : requested.defaultValue())
+                                        .isEmpty());
     }
 
     private static boolean implies(Constraint old, Constraint now) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * (1, version, next type number, text, node types ..., edge types ...)
  * type: (number, next property number, next constraint number,
- *        (numbers of properties), (numbers of constraints), (property, filler, ...))
+ *        (numbers of properties), (numbers of constraints), (property, filler, ...),
+ *        ((converted property, from version, replaced property, expression or null) ...))
  * edge type: the same, then (declaration id, (source interfaces), (target interfaces))
  * </pre>
  */
@@ -90,7 +91,33 @@ public final class SchemaCodec {
                                 .stream()
                                 .map(Constraint::number)
                                 .toList()),
-                Tuple.ofAll(fillers));
+                Tuple.ofAll(fillers),
+                Tuple.ofAll(
+                        shape.conversions().entrySet().stream()
+                                .map(each -> encode(each.getKey(), each.getValue()))
+                                .toList()));
+    }
+
+    private static Tuple encode(int property, RowDefinition.Conversion conversion) {
+        return Tuple.of(
+                property,
+                conversion.from(),
+                conversion.replaces(),
+                conversion.expression().orElse(null));
+    }
+
+    private static Map<Integer, RowDefinition.Conversion> conversions(Tuple stored) {
+        var conversions = new HashMap<Integer, RowDefinition.Conversion>();
+        for (int i = 0; i < stored.size(); i++) {
+            Tuple each = stored.tuple(i);
+            conversions.put(
+                    (int) each.number(0),
+                    new RowDefinition.Conversion(
+                            (int) each.number(1),
+                            (int) each.number(2),
+                            each.isNull(3) ? Optional.empty() : Optional.of(each.string(3))));
+        }
+        return conversions;
     }
 
     /** Decodes the result of {@link #encode}. Fails with CORRUPT if it is invalid. */
@@ -166,7 +193,8 @@ public final class SchemaCodec {
                 properties,
                 text.key().stream().map(key -> moved.getOrDefault(key.number(), 0)).toList(),
                 constraints,
-                new RowDefinition.NextNumbers((int) numbers.number(1), (int) numbers.number(2)));
+                new RowDefinition.NextNumbers((int) numbers.number(1), (int) numbers.number(2)),
+                conversions(numbers.tuple(6)));
     }
 
     private static Map<Integer, Object> fillers(Tuple pairs) {

@@ -6,10 +6,10 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaPlan;
-import dev.hedgerow.schema.SchemaPlan.Drops;
 import dev.hedgerow.schema.SchemaStep;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,8 +27,12 @@ import java.util.stream.Stream;
 public final class SchemaDiff {
     private final Schema current;
     private final Schema wanted;
-    private final List<Schema> versions;
-    private final SchemaDiffResult schemaDiffResult;
+    private final Lineage lineage;
+    private final List<SchemaStep> steps = new ArrayList<>();
+
+    /** The types whose rows get another identity. */
+    private final Set<Integer> rekeyed = new HashSet<>();
+
     private final Map<String, NodeType> nodes = new LinkedHashMap<>();
     private final List<EdgeType> edges = new ArrayList<>();
     private final Set<Integer> kept = new HashSet<>();
@@ -36,57 +40,86 @@ public final class SchemaDiff {
     private final boolean byNumber;
     private int nextNumber;
 
-    private SchemaDiff(
-            Schema current,
-            Schema requested,
-            List<Schema> versions,
-            Drops drops,
-            boolean byNumber) {
+    private SchemaDiff(Schema current, Schema requested, Lineage lineage, boolean byNumber) {
         this.byNumber = byNumber;
         this.current = current;
         this.wanted = requested;
-        this.versions = versions;
-        this.schemaDiffResult = new SchemaDiffResult(drops);
-        this.nextNumber = versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow();
+        this.lineage = lineage;
+        this.nextNumber = lineage.versions().stream().mapToInt(Schema::nextNumber).max().orElse(0);
     }
 
-    /**
-     * See {@link dev.hedgerow.schema.Schemas#evolve}.
-     *
-     * @param versions all schemas of the graph, on any branch, oldest first
-     */
+    /** See {@link dev.hedgerow.schema.Schemas#evolve}. */
     public static SchemaPlan plan(
-            Schema current, Schema requested, List<Schema> versions, Drops drops) {
-        return new SchemaDiff(current, requested, versions, drops, false).plan();
+            Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
+        var diff = new SchemaDiff(current, requested, new Lineage(versions, ancestors), false);
+        diff.findSteps();
+        return diff.steps.isEmpty() && diff.rekeyed.isEmpty()
+                ? new SchemaPlan(current, List.of())
+                : diff.plan();
     }
 
     /** See {@link dev.hedgerow.schema.Schemas#compare}. */
     public static List<SchemaStep> compare(Schema before, Schema after) {
-        var diff = new SchemaDiff(before, after, List.of(before), Drops.ALLOWED, true);
-        var _ = diff.plan();
-        return List.copyOf(diff.schemaDiffResult.steps());
+        var diff = new SchemaDiff(before, after, Lineage.NONE, true);
+        diff.findSteps();
+        return List.copyOf(diff.steps);
     }
 
-    private SchemaPlan plan() {
+    private void findSteps() {
         wanted.nodes().forEach(this::node);
         wanted.edges().forEach(this::edge);
         current.nodes().forEach(this::dropped);
         current.edges().forEach(this::dropped);
         interfaces();
-        if (!schemaDiffResult.refusals().isEmpty()) {
-            return new SchemaPlan.Refused(schemaDiffResult.refusals());
-        }
-        if (schemaDiffResult.steps().isEmpty()) {
-            return new SchemaPlan.Ready(current, List.of());
-        }
-        var result =
+    }
+
+    /** A type with another key gets a new number, as do the edge types whose keys contain it. */
+    private SchemaPlan plan() {
+        nodes.replaceAll((_, type) ->
+                rekeyed.contains(type.number())
+                        ? renumbered(type, PartNumbers.with(type, nextNumber++, copied(type)))
+                        : type);
+        edges.replaceAll(type -> {
+            boolean moves =
+                    current.find(type.number()).isPresent()
+                            && Stream.of(type, type.from(), type.to())
+                                    .anyMatch(each -> rekeyed.contains(each.number()));
+            EdgeType linked =
+                    PartNumbers.with(
+                            type,
+                            moves ? nextNumber++ : type.number(),
+                            moves ? copied(type) : type.shape(),
+                            nodes);
+            return moves ? renumbered(type, linked) : linked;
+        });
+        int version = lineage.versions().stream().mapToInt(Schema::version).max().orElseThrow() + 1;
+        return new SchemaPlan(
                 new Schema(
-                        versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
+                        version,
                         nextNumber,
                         wanted.interfaces(),
                         List.copyOf(nodes.values()),
-                        edges);
-        return new SchemaPlan.Ready(result, schemaDiffResult.steps());
+                        edges),
+                steps);
+    }
+
+    private RowDefinition copied(EntityType type) {
+        return type.shape().copiedFrom(current.version(), type.number());
+    }
+
+    /** The type with the same number, or the one that it has replaced. */
+    private Optional<EntityType> numbered(EntityType type) {
+        return current.find(type.number())
+                .or(() ->
+                        Optional.ofNullable(type.shape().conversions().get(RowDefinition.ROWS))
+                                .map(RowDefinition.Conversion::replaces)
+                                .filter(number -> wanted.find(number).isEmpty())
+                                .flatMap(current::find));
+    }
+
+    private <T extends EntityType> T renumbered(T type, T after) {
+        steps.add(new SchemaStep.ChangeKey(current.find(type.number()).orElseThrow(), after));
+        return after;
     }
 
     private void node(NodeType type) {
@@ -99,13 +132,13 @@ public final class SchemaDiff {
                                     other instanceof NodeType node
                                             && node.interfaces().equals(type.interfaces()));
             NodeType added = PartNumbers.with(type, number(type, twin), twin.orElse(type).shape());
-            schemaDiffResult.step(new SchemaStep.AddType(added));
+            steps.add(new SchemaStep.AddType(added));
             nodes.put(type.name(), added);
             return;
         }
         RowDefinition shape = common(before.get(), type);
         if (!before.get().interfaces().equals(type.interfaces())) {
-            schemaDiffResult.step(new SchemaStep.ChangeInterfaces(type, before.get().interfaces()));
+            steps.add(new SchemaStep.ChangeInterfaces(type, before.get().interfaces()));
         }
         nodes.put(type.name(), PartNumbers.with(type, before.get().number(), shape));
     }
@@ -123,7 +156,7 @@ public final class SchemaDiff {
                                             && haveSameEnds(edge, linked));
             EdgeType added =
                     PartNumbers.with(type, number(type, twin), twin.orElse(type).shape(), nodes);
-            schemaDiffResult.step(new SchemaStep.AddType(added));
+            steps.add(new SchemaStep.AddType(added));
             needs(type, added, true);
             needs(type, added, false);
             edges.add(added);
@@ -141,23 +174,32 @@ public final class SchemaDiff {
      * one type, and not two of the same name.
      */
     private Optional<EntityType> twin(EntityType type, Predicate<EntityType> sameKind) {
-        return versions.stream()
+        return lineage.versions().stream()
                 .flatMap(version ->
                         Stream.<EntityType>concat(
                                 version.node(type.declaredName()).stream(),
                                 version.edges(type.declaredName()).stream()))
-                .filter(other -> current.find(other.number()).isEmpty() && sameKind.test(other))
+                .filter(other -> !lineage.hadType(other.number()) && sameKind.test(other))
                 .filter(other -> {
-                    var differences = new SchemaDiffResult(Drops.REFUSED);
-                    var _ =
-                            new RowDefinitionDiff(other, type, List.of(), false, differences)
-                                    .shape();
-                    return other.annotations().equals(type.annotations())
-                            && differences.steps().stream()
-                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance)
-                            && differences.refusals().isEmpty();
+                    var differences = new ArrayList<SchemaStep>();
+                    var diff =
+                            new RowDefinitionDiff(
+                                    other,
+                                    type,
+                                    current.version(),
+                                    Lineage.NONE,
+                                    false,
+                                    differences);
+                    return keyOf(diff.shape()).equals(keyOf(other.shape()))
+                            && other.annotations().equals(type.annotations())
+                            && differences.stream()
+                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance);
                 })
                 .findFirst();
+    }
+
+    private static List<Integer> keyOf(RowDefinition shape) {
+        return shape.key().stream().map(Property::number).toList();
     }
 
     private int number(EntityType added, Optional<EntityType> twin) {
@@ -172,7 +214,7 @@ public final class SchemaDiff {
     }
 
     /**
-     * Reports a new edge type that requires edges, which existing nodes do not have. They have them
+     * Checks a new edge type that requires edges, which existing nodes do not have. They have them
      * if the new type only adds an end to a declaration.
      */
     private void needs(EdgeType requested, EdgeType added, boolean outgoing) {
@@ -180,11 +222,7 @@ public final class SchemaDiff {
         if (added.cardinality(outgoing).min() > 0
                 && current.find(end.number()).isPresent()
                 && existing(wanted.countedTogether(requested, outgoing)).isEmpty()) {
-            schemaDiffResult.refuse(
-                    added.name(),
-                    "the nodes of %s would have too few edges of the new type"
-                            .formatted(end.name()),
-                    "begin with 0..");
+            steps.add(new SchemaStep.TightenCardinality(added, outgoing));
         }
     }
 
@@ -200,7 +238,7 @@ public final class SchemaDiff {
     private void declaration(EdgeType before, EdgeType requested) {
         if (before.declaredName().equals(requested.declaredName())
                 && !before.name().equals(requested.name())) {
-            schemaDiffResult.step(new SchemaStep.ChangeRowName(before, requested.name()));
+            steps.add(new SchemaStep.ChangeRowName(before, requested.name()));
         }
         EdgeType.Declaration old = before.declaration();
         EdgeType.Declaration now = requested.declaration();
@@ -208,22 +246,24 @@ public final class SchemaDiff {
         if (!old.sourceInterfaces().equals(now.sourceInterfaces())
                 || !old.targetInterfaces().equals(now.targetInterfaces())
                 || !numbers(current.pairs(before)).equals(existing(pairs))) {
-            schemaDiffResult.step(new SchemaStep.ChangeEnds(requested, Printer.ends(pairs)));
+            steps.add(new SchemaStep.ChangeEnds(requested, Printer.ends(pairs)));
         }
     }
 
     private void rules(EdgeType before, EdgeType requested, EdgeType after) {
         if (before.isMulti() != after.isMulti()) {
-            schemaDiffResult.refuse(
-                    after.name(), "@multi cannot be added or removed", "add another type");
+            rekeyed.add(before.number());
         }
-        if (isStricter(before, requested, true) || isStricter(before, requested, false)) {
-            schemaDiffResult.refuse(
-                    after.name(),
-                    "@card would be stricter, which needs a check of all edges",
-                    SchemaDiffResult.NOT_YET);
-        } else if (!before.rules().equals(after.rules())) {
-            schemaDiffResult.step(new SchemaStep.RelaxCardinality(after));
+        int known = steps.size();
+        for (boolean outgoing : List.of(true, false)) {
+            if (isStricter(before, requested, outgoing)) {
+                steps.add(new SchemaStep.TightenCardinality(after, outgoing));
+            }
+        }
+        if (steps.size() == known
+                && !(before.outgoing().equals(after.outgoing())
+                        && before.incoming().equals(after.incoming()))) {
+            steps.add(new SchemaStep.RelaxCardinality(after));
         }
     }
 
@@ -244,17 +284,22 @@ public final class SchemaDiff {
 
     private RowDefinition common(EntityType before, EntityType after) {
         kept.add(before.number());
+        if (byNumber && before.number() != after.number()) {
+            steps.add(new SchemaStep.ChangeKey(before, after));
+        }
         if (!before.declaredName().equals(after.declaredName())) {
-            schemaDiffResult.step(new SchemaStep.RenameType(before, after.name()));
+            steps.add(new SchemaStep.RenameType(before, after.name()));
         }
         if (!before.annotations().equals(after.annotations())) {
-            schemaDiffResult.step(notes(after.name(), before.annotations(), after.annotations()));
+            steps.add(notes(after.name(), before.annotations(), after.annotations()));
         }
-        List<EntityType> others =
-                versions.stream()
-                        .flatMap(version -> version.find(before.number()).stream())
-                        .toList();
-        return new RowDefinitionDiff(before, after, others, byNumber, schemaDiffResult).shape();
+        RowDefinition shape =
+                new RowDefinitionDiff(before, after, current.version(), lineage, byNumber, steps)
+                        .shape();
+        if (!keyOf(shape).equals(keyOf(before.shape()))) {
+            rekeyed.add(before.number());
+        }
+        return shape;
     }
 
     /**
@@ -263,7 +308,7 @@ public final class SchemaDiff {
      */
     private Optional<NodeType> before(NodeType type) {
         if (byNumber) {
-            return current.find(type.number()).map(old -> current.node(old.number()));
+            return numbered(type).map(old -> current.node(old.number()));
         }
         return current.node(type.name())
                 .or(() ->
@@ -281,7 +326,7 @@ public final class SchemaDiff {
 
     private Optional<EdgeType> predecessor(EdgeType type) {
         if (byNumber) {
-            return current.find(type.number()).map(old -> current.edge(old.number()));
+            return numbered(type).map(old -> current.edge(old.number()));
         }
         EdgeType linked = PartNumbers.with(type, type.number(), type.shape(), nodes);
         return pair(current, type.declaredName(), linked)
@@ -299,23 +344,18 @@ public final class SchemaDiff {
         if (kept.contains(type.number())) {
             return;
         }
-        var step = new SchemaStep.DropType(type);
-        if (type instanceof EdgeType edge && !wanted.edges(edge.declaredName()).isEmpty()) {
-            schemaDiffResult.drop(
-                    step,
-                    edge.declaredName(),
-                    "its edges from %s to %s would be dropped"
-                            .formatted(edge.from().name(), edge.to().name()),
-                    "keep these ends, and add the others");
-        } else {
-            schemaDiffResult.drop(
-                    step, type.declaredName(), "the type would be dropped with all its rows");
-        }
+        // between distant versions, a pair can have been dropped and added again
+        steps.add(
+                type instanceof EdgeType edge
+                                && !wanted.edges(edge.declaredName()).isEmpty()
+                                && wanted.edges(edge.qualifiedName()).isEmpty()
+                        ? new SchemaStep.RemoveEnds(edge)
+                        : new SchemaStep.DropType(type));
     }
 
     private void interfaces() {
         if (!current.interfaces().equals(wanted.interfaces())) {
-            schemaDiffResult.step(
+            steps.add(
                     SchemaStep.ChangeNotes.between(
                             "interfaces",
                             current.interfaces().stream().map(SchemaDiff::text).toList(),

@@ -2,14 +2,14 @@ package dev.hedgerow.schema.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaPlan;
-import dev.hedgerow.schema.SchemaPlan.Drops;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,24 +32,25 @@ class EvolutionTest {
         return Schemas.parse("s.pg", text);
     }
 
-    private static SchemaPlan.Ready ready(SchemaPlan plan) {
-        return switch (plan) {
-            case SchemaPlan.Ready ready -> ready;
-            case SchemaPlan.Refused(List<Violation> violations) ->
-                    throw new AssertionError(violations.toString());
-        };
+    private static SchemaPlan ready(Schema from, String to) {
+        return Schemas.evolve(from, parse(to));
     }
 
-    private static SchemaPlan.Ready ready(Schema from, String to) {
-        return ready(Schemas.evolve(from, parse(to)));
+    /** The steps that are not additive. They are the same for the stored result. */
+    private static List<String> classified(String to) {
+        SchemaPlan plan = ready(parse(PEOPLE), to);
+        Schema stored = Schemas.decode(Schemas.encode(plan.result()));
+        assertThat(classified(Schemas.compare(parse(PEOPLE), stored)))
+                .containsExactlyInAnyOrderElementsOf(classified(plan.steps()));
+        assertThat(ready(stored, to).steps()).as("applied twice").isEmpty();
+        return classified(plan.steps());
     }
 
-    private static List<String> refused(String to) {
-        return switch (Schemas.evolve(parse(PEOPLE), parse(to))) {
-            case SchemaPlan.Ready ready -> throw new AssertionError(ready.steps().toString());
-            case SchemaPlan.Refused(List<Violation> violations) ->
-                    violations.stream().map(Violation::toString).toList();
-        };
+    private static List<String> classified(List<SchemaStep> steps) {
+        return steps.stream()
+                .filter(step -> step.category() != SchemaStep.Category.ADDITIVE)
+                .map(step -> step.category() + ": " + step)
+                .toList();
     }
 
     private static List<String> steps(String to) {
@@ -77,7 +78,7 @@ class EvolutionTest {
 
     @Test
     void additiveChangesAreStepsAndKeepAllNumbers() {
-        SchemaPlan.Ready plan =
+        SchemaPlan plan =
                 ready(
                         parse(PEOPLE),
                         """
@@ -144,7 +145,7 @@ class EvolutionTest {
                 node Company { name: String @key }
                 edge Employs: Human -> Company @card(0..1) @rename_from("WorksAt") { since: Date? }
                 """;
-        SchemaPlan.Ready plan = ready(current, renamed);
+        SchemaPlan plan = ready(current, renamed);
         assertThat(plan.steps().stream().map(Object::toString))
                 .contains(
                         "rename node Person to Human",
@@ -163,8 +164,7 @@ class EvolutionTest {
     @Test
     void G9_typeDroppedAndAddedAgainIsANewType() {
         String without = "node Company { name: String @key }";
-        Schema dropped =
-                ready(Schemas.evolve(parse(PEOPLE), parse(without), Drops.ALLOWED)).result();
+        Schema dropped = ready(parse(PEOPLE), without).result();
         assertThat(dropped.nodes()).extracting(NodeType::name).containsExactly("Company");
         Schema stored = Schemas.decode(Schemas.encode(dropped));
         Schema again = ready(stored, PEOPLE).result();
@@ -177,8 +177,7 @@ class EvolutionTest {
     @Test
     void G9_propertyDroppedAndAddedAgainIsANewProperty() {
         String without = PEOPLE.replace("since: Date?", "");
-        Schema dropped =
-                ready(Schemas.evolve(parse(PEOPLE), parse(without), Drops.ALLOWED)).result();
+        Schema dropped = ready(parse(PEOPLE), without).result();
         Schema again = ready(Schemas.decode(Schemas.encode(dropped)), PEOPLE).result();
         assertThat(again.edge(3).property("since").orElseThrow().number()).isEqualTo(2);
     }
@@ -196,51 +195,42 @@ class EvolutionTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "email: String @key | mail: String @key | Person.email: the property would be"
-                        + " dropped with its values (keep it, or write @rename_from(\"email\") on"
-                        + " what it is called now)",
-                "age: I32? | age: I32? weight: F64 | Person.weight: existing rows would have"
-                        + " no value for the new property (write `weight: F64?`, or add"
-                        + " @default(…))",
-                "age: I32? | age: String? @check(\"x\") | ",
-                "age: I32? | age: I32 | Person.age: null would be forbidden, which needs a check of"
-                        + " all rows (this change is not possible yet)",
-                "0..150 | 1..150 | Person: a new rule needs a check of all rows: @range 1..150 of"
-                        + " Person.age (this change is not possible yet)",
-                "active, inactive | active | Person.status: values of enum(active, inactive) do not"
-                        + " all fit enum(active) (add another property)",
-                "name: String | name: String @unique | Person: a new rule needs a check of all rows:"
-                        + " @unique of Person.name (this change is not possible yet)",
-                "@card(0..1) | @card(1..1) | WorksAt: @card would be stricter, which needs a check"
-                        + " of all edges (this change is not possible yet)",
-                "Person -> Company | Company -> Person | WorksAt: its edges from Person to Company would be dropped (keep these ends, and add the others)",
-                "@card(0..1) | @multi | WorksAt: @multi cannot be added or removed (add another type)",
-                "edge WorksAt | edge Works | WorksAt: the type would be dropped with all its rows"
-                        + " (keep it, or write @rename_from(\"WorksAt\") on what it is called"
-                        + " now)",
-                "node Company | edge Likes: Person -> Company @card(1..) node Company | Likes: the"
-                        + " nodes of Person would have too few edges of the new type (begin with"
-                        + " 0..)"
-            })
-    void unsupportedMigrationIsRefusedWithAReason(String old, String now, String problem) {
-        String requested =
-                PEOPLE.replace(old, now)
-                        .replace("String? @check(\"x\") @range(0..150)", "F64? @range(0..150)");
-        if (problem != null) {
-            assertThat(refused(requested)).contains(problem);
-        } else {
-            assertThat(refused(requested))
-                    .containsExactly(
-                            "Person.age: values of I32 do not all fit F64 (add another property)");
-        }
+            textBlock =
+                    """
+                    since: Date? | | soft drop: drop WorksAt.since
+                    edge WorksAt | edge Works | soft drop: drop edge WorksAt
+                    age: I32? | weight: F64 age: I32? | checked: require a value in Person.weight
+                    age: I32? | age: I32 | checked: require a value in Person.age
+                    0..150 | 1..150 | checked: add @range 1..150 of Person.age
+                    active, inactive | active | checked: narrow Person.status: enum(active), before enum(active, inactive)
+                    name: String @key | name: String @key @check("x") | checked: add @check "x" of Company.name
+                    since: Date? | since: Date? @unique | checked: add @unique of WorksAt.since
+                    @card(0..1) | @card(1..1) | checked: allow 1..1 outgoing edges of WorksAt at each Person
+                    Person -> Company | Company -> Person | checked: remove the ends Person -> Company from WorksAt
+                    node Company | edge Likes: Person -> Company @card(1..) node Company | checked: allow 1.. outgoing edges of Likes at each Person
+                    since: Date? | since: DateTime? | converting: convert WorksAt.since: DateTime?, before Date
+                    since: Date? | since: Date? @convert("since + duration(P)") | converting: convert WorksAt.since: Date?, before Date, computed as since + duration(P)
+                    since: Date? | since: Date? n: I32 @convert("1") | converting: add WorksAt.n: I32, computed as 1
+                    @card(0..1) | @multi | converting: give the edges of WorksAt new keys
+                    """)
+    void stepThatIsNotAdditiveHasItsCategory(String old, @Nullable String now, String step) {
+        assertThat(classified(PEOPLE.replace(old, now == null ? "" : now))).containsExactly(step);
+    }
+
+    @Test
+    void newKeyOfANodeTypeMovesItsEdges() {
+        assertThat(classified(PEOPLE.replace("email: String @key", "email: I64 @key")))
+                .containsExactly(
+                        "converting: convert Person.email: I64, before String",
+                        "converting: change the key of Person to email",
+                        "converting: give the edges of WorksAt new keys");
     }
 
     @Test
     void ruleOfANewPropertyNeedsNoCheck() {
         assertThat(steps(PEOPLE.replace("age: I32?", "nick: String? @unique age: I32?")))
                 .containsExactly("add Person.nick: String?", "add @unique of Person.nick");
-        assertThat(refused(PEOPLE.replace("age: I32?", "n: I32? @unique @default(5) age: I32?")))
+        assertThat(classified(PEOPLE.replace("age: I32?", "n: I32? @unique @default(5) age: I32?")))
                 .hasSize(1);
     }
 
@@ -249,7 +239,7 @@ class EvolutionTest {
         var before = Schemas.parse("a.pg", "node P { a: I64?  b: I64? }");
         var after = Schemas.parse("b.pg", "node P { b: I64?  a: I64? }");
 
-        var plan = (SchemaPlan.Ready) Schemas.evolve(before, after);
+        var plan = Schemas.evolve(before, after);
 
         assertThat(plan.steps())
                 .map(Object::toString)

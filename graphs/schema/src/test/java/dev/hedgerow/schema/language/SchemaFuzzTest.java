@@ -104,15 +104,12 @@ class SchemaFuzzTest {
     }
 
     private static void evolve(Schema origin, Schema requested, String text) {
-        for (var drops : SchemaPlan.Drops.values()) {
-            if (Schemas.evolve(origin, requested, drops) instanceof SchemaPlan.Ready ready) {
-                Schema again = Schemas.decode(Schemas.encode(ready.result()));
-                assertThat(Schemas.encode(again)).isEqualTo(Schemas.encode(ready.result()));
-                assertThat(Schemas.evolve(ready.result(), requested))
-                        .as(text)
-                        .isEqualTo(new SchemaPlan.Ready(ready.result(), List.of()));
-            }
-        }
+        Schema result = Schemas.evolve(origin, requested).result();
+        Schema again = Schemas.decode(Schemas.encode(result));
+        assertThat(Schemas.encode(again)).isEqualTo(Schemas.encode(result));
+        assertThat(Schemas.evolve(result, requested))
+                .as(text)
+                .isEqualTo(new SchemaPlan(result, List.of()));
     }
 
     @Test

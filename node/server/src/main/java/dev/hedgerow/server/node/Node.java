@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Capacity;
@@ -84,7 +85,8 @@ public final class Node implements AutoCloseable {
                 new Graphs(
                         store,
                         environment,
-                        LoadRequest.Limits.in(configuration.data().resolve("uploads")));
+                        LoadRequest.Limits.in(configuration.data().resolve("uploads")),
+                        new CypherExpressions(environment));
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);

@@ -100,6 +100,9 @@ final class NodeMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         registerQueryMeters(meters);
+        FunctionCounter.builder("hedgerow.schema.rows", graphs, Graphs::migratedRows)
+                .description("Stored rows that schema changes have checked or converted")
+                .register(meters);
         Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
                 .description("Bytes that running queries and imports hold")
                 .baseUnit("bytes")

@@ -142,6 +142,15 @@ final class SchemaRoutes {
                 plannedMigration.version(),
                 plannedMigration.result(),
                 plannedMigration.steps(),
+                plannedMigration.details().stream()
+                        .map(each ->
+                                new Schema.Step(
+                                        each.step().toString(),
+                                        each.step().category().toString(),
+                                        each.rows(),
+                                        each.obstacles(),
+                                        each.complete()))
+                        .toList(),
                 plannedMigration.refusals(),
                 operation);
     }

@@ -4,7 +4,9 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
@@ -15,9 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operation that migrates a branch to another schema. One commit switches the branch to the new
- * version. Then it fills indexes and deletes entries of dropped rules, in pages. Readers and
- * writers continue. Every step can be repeated.
+ * Operation that migrates a branch to another schema. It checks and converts the stored rows if
+ * necessary, and one commit switches the branch to the new version. Then it fills indexes and
+ * deletes entries of dropped rules, in pages. Readers and writers continue. Every step can be
+ * repeated.
  */
 public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final Graphs graphs;
@@ -63,6 +66,24 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         Graph graph = graphs.open(new GraphId(request.graph()));
         SchemaMigrationResult changed = change(graph, request, steps);
         failpoints.reached(ApplyStep.CHANGED);
+        abandonOnFailure(
+                graph,
+                request.branch(),
+                changed.version(),
+                () ->
+                        steps.run(
+                                "migrate",
+                                () -> {
+                                    graph.completeSchema(
+                                            request.branch(),
+                                            changed.version(),
+                                            steps.origin().actor(),
+                                            (rows, total) -> {
+                                                steps.progress().at(rows, total, "rows");
+                                                failpoints.reached(ApplyStep.MIGRATING);
+                                            });
+                                    failpoints.reached(ApplyStep.COMMITTED);
+                                }));
         long indexed =
                 steps.run(
                         "fill",
@@ -78,6 +99,24 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 new AppliedSchema(request.branch(), changed.version(), changed.steps(), indexed));
     }
 
+    /** Frees the writers from a pending schema, unless the operation will continue with it. */
+    static void abandonOnFailure(Graph graph, String branch, int version, Runnable migration) {
+        try {
+            migration.run();
+        } catch (HedgerowException e) {
+            boolean continues =
+                    e.failure() == Failure.STALE_EPOCH
+                            || e.failure() == Failure.SHUTTING_DOWN
+                            || (e.failure().kind() == Failure.Kind.UNAVAILABLE
+                                    && e.failure() != Failure.CANCELLED
+                                    && e.failure() != Failure.DEADLINE_EXCEEDED);
+            if (!continues) {
+                graph.abandonSchema(branch, version);
+            }
+            throw e;
+        }
+    }
+
     private SchemaMigrationResult change(Graph graph, Request request, Steps steps) {
         Schema requested = Schemas.parse("schema", request.schema());
         Optional<Integer> ifVersion =
@@ -90,7 +129,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                     SchemaMigrationResult changed =
                             graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
                     return unfinished
-                            .find(tx, this, request.graph(), request.branch())
+                            .find(tx, this, request.graph(), request.branch(), changed.before())
                             .map(earlier -> together(earlier, changed))
                             .orElse(changed);
                 });

@@ -219,6 +219,16 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
                 store.transact(tx ->
                         graph.changeSchema(
                                 tx, Branch.MAIN, schema, Optional.empty(), steps.origin().actor()));
+        ApplySchema.abandonOnFailure(
+                graph,
+                Branch.MAIN,
+                result.version(),
+                () ->
+                        graph.completeSchema(
+                                Branch.MAIN,
+                                result.version(),
+                                steps.origin().actor(),
+                                (_, _) -> steps.progress().check()));
         graph.dropIndexEntries(Branch.MAIN, graph.droppedRules(before, result.version()));
         var _ = graph.fillIndexes(Branch.MAIN, _ -> steps.progress().check());
         return result.version() != before;
@@ -236,6 +246,10 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
     }
 
     private static String reason(HedgerowException e) {
+        // a report has a limited size, and rows differ from graph to graph
+        if (e.context().containsKey("rows")) {
+            return "Rows prevent the change: 'schema plan' names them for one graph";
+        }
         return e.violations().isEmpty()
                 ? String.valueOf(e.getMessage())
                 : e.violations().stream()

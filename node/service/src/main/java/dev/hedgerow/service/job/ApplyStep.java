@@ -2,7 +2,11 @@ package dev.hedgerow.service.job;
 
 /** The steps of a schema migration, in order. */
 public enum ApplyStep {
+    /** The branch has the new version, or it is pending. */
     CHANGED,
+    /** Between two pages of rows. */
+    MIGRATING,
+    COMMITTED,
     FILLED,
     CLEARED
 }

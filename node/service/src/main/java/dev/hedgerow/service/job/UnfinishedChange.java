@@ -30,9 +30,15 @@ public final class UnfinishedChange {
     /**
      * The result of the newest schema migration of the branch, if it ended early and does not run
      * any more.
+     *
+     * @param version that the branch follows; a change to another one was abandoned
      */
     public Optional<SchemaMigrationResult> find(
-            Reader reader, OperationType<ApplySchema.Request> type, String graph, String branch) {
+            Reader reader,
+            OperationType<ApplySchema.Request> type,
+            String graph,
+            String branch,
+            int version) {
         var target = Target.exclusive("schema", graph);
         for (Operation each :
                 operations.history(reader, target, Page.Request.first(LOOKED_AT)).items()) {
@@ -44,7 +50,8 @@ public final class UnfinishedChange {
                 if (each.state() == State.SUCCEEDED) {
                     return Optional.empty();
                 }
-                Optional<SchemaMigrationResult> changed = changed(each);
+                Optional<SchemaMigrationResult> changed =
+                        changed(each).filter(result -> result.version() == version);
                 if (changed.isPresent()) {
                     return changed;
                 }

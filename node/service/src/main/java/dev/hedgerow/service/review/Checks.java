@@ -75,6 +75,11 @@ public final class Checks {
             switch (step) {
                 case SchemaStep.RenameType rename -> names.add(rename.before().declaredName());
                 case SchemaStep.RenameProperty rename -> names.add(rename.before().name());
+                case SchemaStep.DropType drop -> names.add(drop.type().declaredName());
+                case SchemaStep.RemoveEnds remove -> names.add(remove.type().declaredName());
+                case SchemaStep.DropProperty drop -> names.add(drop.property().name());
+                case SchemaStep.ConvertProperty convert ->
+                        convert.before().ifPresent(old -> names.add(old.name()));
                 case SchemaStep.ChangeInterfaces change -> names.addAll(change.removed());
                 default -> {}
             }

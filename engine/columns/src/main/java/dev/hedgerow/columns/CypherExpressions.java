@@ -1,0 +1,130 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.read.RawValues;
+import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.columns.table.ColumnType;
+import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.QueryLimits;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Values;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the expressions of {@code @convert} as a query would, with the values that it would
+ * see.
+ */
+public final class CypherExpressions implements Graphs.Expressions {
+    private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
+    private static final long ROW_BYTES_MAX = 16 << 20;
+
+    private final Cypher cypher;
+    private final GraphData empty =
+            new TablesGraph(
+                    new GraphTables(
+                            new Schema(0, 1, List.of(), List.of(), List.of()),
+                            List.of(),
+                            List.of()));
+
+    public CypherExpressions(Environment environment) {
+        // A merge converts a row again, and must get the same value. Plain uses of the time are
+        // refused; this covers the rest, such as the offset of a zone for a time without a date.
+        cypher = new Cypher(environment.withTime(InstantSource.fixed(Instant.EPOCH)));
+    }
+
+    @Override
+    public Graphs.Expression compile(String text, EntityType input, Property result) {
+        try {
+            Set<String> names = cypher.variables(text);
+            List<Property> inputs =
+                    input.properties().stream()
+                            .filter(each -> names.contains(each.name()))
+                            .toList();
+            var query = new StringBuilder();
+            for (int i = 0; i < inputs.size(); i++) {
+                query.append(i == 0 ? "WITH" : ",")
+                        .append(
+                                " $p%d AS `%s`"
+                                        .formatted(i, inputs.get(i).name().replace("`", "``")));
+            }
+            return new Compiled(
+                    cypher.prepare(query + "\nRETURN " + text + "\nAS value", empty),
+                    inputs,
+                    result,
+                    empty);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.CYPHER_INVALID) {
+                throw e;
+            }
+            var violation =
+                    new Violation(
+                            input.name() + "." + result.name(),
+                            sentence(e),
+                            "its variables are the properties before the change");
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The expression of @convert is invalid: " + text,
+                    List.of(violation));
+        }
+    }
+
+    /** The message without its position, which is that in our query. */
+    private static String sentence(HedgerowException e) {
+        return String.valueOf(e.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("(?i)^line \\d+, column \\d+: ", "")
+                .replaceFirst("\\.$", "");
+    }
+
+    private record Compiled(
+            PreparedQuery query, List<Property> inputs, Property result, GraphData graph)
+            implements Graphs.Expression {
+        @Override
+        public Values.Outcome evaluate(List<@Nullable Object> values) {
+            var parameters = new HashMap<String, @Nullable Object>();
+            for (int i = 0; i < inputs.size(); i++) {
+                Object value = values.get(i);
+                parameters.put(
+                        "p" + i,
+                        value == null ? null : new ColumnType(inputs.get(i).type()).visible(value));
+            }
+            var answer = new ArrayList<@Nullable Object>(1);
+            try {
+                query.run(
+                        graph,
+                        parameters,
+                        new QueryLimits(ROW_TIME_MAX, ROW_BYTES_MAX),
+                        answer::addAll);
+            } catch (HedgerowException e) {
+                return refused("the expression fails: " + sentence(e));
+            }
+            Object raw = RawValues.of(result.type(), answer.getFirst());
+            if (raw != null) {
+                return Values.typed(result, raw, "");
+            }
+            return new Values.Typed(null);
+        }
+
+        private Values.Outcome refused(String problem) {
+            return new Values.Refused(new Violation("", result.name() + ": " + problem));
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.migration.RowConverter;
+import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.KeyCodec;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowCheck;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the rows of types that get a new key to their successors, as a large load would insert
+ * them. The ends of edges are looked up and get the new keys of their nodes.
+ */
+public final class KeyCopy {
+    private static final int STRIDE = 100;
+
+    private final GraphContext context;
+    private final BranchOverlay stored;
+    private final RowMapper current;
+    private final RowMapper target;
+    private final Map<Integer, Copy> copies = new LinkedHashMap<>();
+
+    private record Copy(EntityType before, TypeRowCodec after, RowConverter converter) {}
+
+    /** The new rows, and the changes of the counters. */
+    public record Result(Counts counts, Map<Key, Long> deltas) {}
+
+    public KeyCopy(
+            GraphContext context,
+            BranchOverlay stored,
+            RowMapper current,
+            RowMapper target,
+            List<SchemaStep.ChangeKey> keys) {
+        this.context = context;
+        this.stored = stored;
+        this.current = current;
+        this.target = target;
+        var history = new SchemaHistory(context);
+        for (SchemaStep.ChangeKey key : keys) {
+            TypeRowCodec after = target.of(key.after());
+            copies.put(
+                    key.before().number(),
+                    new Copy(
+                            key.before(),
+                            after,
+                            new RowConverter(
+                                    history,
+                                    current.schema().version(),
+                                    key.before(),
+                                    after.type())));
+        }
+    }
+
+    /** Writes the copies. They must not be published if there are violations. */
+    public Result write(
+            BulkLoadSink sink, Violations violations, SchemaMigrationResult.Progress progress) {
+        LoadRequest.Limits limits = context.loads();
+        long total = copies.values().stream().mapToLong(copy -> stored.count(copy.before())).sum();
+        long read = 0;
+        var problems = new LoadViolations(WriteOutcome.VIOLATIONS_MAX);
+        // every row is read once and written once
+        try (var sorter = new ExternalSorter(limits.folder(), limits.partBytes());
+                var writer =
+                        new LoadWriter(
+                                sink,
+                                stored,
+                                target,
+                                limits,
+                                Optional.empty(),
+                                written -> progress.at((total + written) / 2, total),
+                                problems)) {
+            for (Copy copy : copies.values()) {
+                for (Entry entry : stored.scan(space -> space.rows(copy.before()))) {
+                    if (read++ % STRIDE == 0) {
+                        progress.at(read / 2, total);
+                    }
+                    copy(copy, entry, sorter, violations);
+                }
+            }
+            if (violations.isEmpty()) {
+                writer.write(sorter.sorted());
+                violations.addAll(problems.rejected());
+            }
+            return new Result(writer.counts(), writer.deltas());
+        }
+    }
+
+    private void copy(Copy copy, Entry entry, ExternalSorter sorter, Violations violations) {
+        Ref old = GraphKeys.ref(copy.before(), entry.key());
+        String place = current.key(old).toString();
+        Map<Integer, Object> row = copy.converter().convert(current.values(old, entry.value()));
+        var given = new HashMap<Integer, @Nullable Object>();
+        for (Property property : copy.after().type().properties()) {
+            if (row.get(property.number()) instanceof RowConverter.Failed failed) {
+                violations.add(place, failed.problem(), failed.fix());
+                return;
+            }
+            given.put(property.number(), row.get(property.number()));
+        }
+        if (copy.after().check().checkTyped(given, place, RowCheck.Mode.WHOLE)
+                instanceof RowCheck.Refused(var problems)) {
+            problems.forEach(violations::add);
+        } else if (violations.isEmpty()) {
+            // nodes are copied before edges, so all ends have valid keys
+            sorter.add(
+                    LoadedRow.key(ref(copy, old, row)),
+                    LoadedRow.inserted(place, copy.after().encode(row)));
+        }
+    }
+
+    private Ref ref(Copy copy, Ref old, Map<Integer, Object> row) {
+        EntityType type = copy.after().type();
+        if (!(old instanceof Ref.EdgeRef edge)) {
+            return new Ref.NodeRef(type.number(), key(copy, (Ref.NodeRef) old, row));
+        }
+        Tuple own = type.key().isEmpty() ? Tuple.of() : keyOf(type, row);
+        if (((EdgeType) type).isMulti() && type.key().isEmpty()) {
+            own =
+                    ((EdgeType) copy.before()).isMulti()
+                            ? edge.key()
+                            : Tuple.of(new Ids(context.environment()).body());
+        }
+        return new Ref.EdgeRef(
+                type.number(),
+                end(current.endOf(edge.type(), edge.from(), true)),
+                end(current.endOf(edge.type(), edge.to(), false)),
+                own);
+    }
+
+    /** A node that loses its key gets the text of that key as its id. */
+    private Tuple key(Copy copy, Ref.NodeRef old, Map<Integer, Object> row) {
+        return copy.after().type().key().isEmpty()
+                ? Tuple.of(
+                        current.key(old).key().stream()
+                                .map(value -> String.valueOf(Values.toJson(value, false)))
+                                .collect(Collectors.joining(",")))
+                : keyOf(copy.after().type(), row);
+    }
+
+    private static Tuple keyOf(EntityType type, Map<Integer, Object> row) {
+        return KeyCodec.encode(
+                type.key(),
+                type.key().stream()
+                        .map(property -> Objects.requireNonNull(row.get(property.number())))
+                        .toList());
+    }
+
+    private Tuple end(Ref.NodeRef node) {
+        Copy copy = copies.get(node.type());
+        if (copy == null) {
+            return node.key();
+        }
+        byte[] row = stored.get(space -> space.node(node)).orElseThrow().value();
+        return key(copy, node, copy.converter().convert(current.values(node, row)));
+    }
+}

@@ -1,0 +1,209 @@
+package dev.hedgerow.graph.migration;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.load.KeyCopy;
+import dev.hedgerow.graph.load.ListedChanges;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.write.Uniqueness;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.SchemaPlan;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** Finds the rows that prevent the steps of a plan, in one snapshot. Writes nothing. */
+final class ObstacleSearch {
+    /** A plan answers a request, and an expression can be slow. */
+    private static final Duration TIME_MAX = Duration.ofSeconds(20);
+
+    private final GraphContext context;
+    private final Deadline deadline;
+    private final BranchOverlay stored;
+    private final RowMapper rows;
+    private final long rowsMax;
+    private final Map<SchemaStep, Violations> found = new IdentityHashMap<>();
+    private final Set<SchemaStep> skipped = Collections.newSetFromMap(new IdentityHashMap<>());
+    private long read;
+
+    /**
+     * @param rowsMax the number of rows after which the search ends
+     */
+    ObstacleSearch(GraphContext context, BranchOverlay stored, RowMapper rows, long rowsMax) {
+        this.context = context;
+        this.stored = stored;
+        this.rows = rows;
+        this.rowsMax = rowsMax;
+        deadline = context.environment().clock().deadline(TIME_MAX);
+    }
+
+    List<SchemaMigrationResult.Assessment> assess(SchemaPlan plan) {
+        var target = new RowMapper(plan.result());
+        PendingChange change =
+                PendingChange.of(new SchemaHistory(context), rows, target, plan.steps());
+        for (TypeChange type : change.types()) {
+            if (!search(type)) {
+                skip(plan, type.type());
+            }
+        }
+        for (DegreeLimit limit : change.limits()) {
+            if (!each(
+                    limit.end(),
+                    (ref, _) ->
+                            limit.check(
+                                            stored,
+                                            rows,
+                                            ref.tuple(),
+                                            0,
+                                            () -> rows.key(ref).toString())
+                                    .ifPresent(
+                                            violation -> add(change.stepOf(limit), violation)))) {
+                skip(plan, limit.end());
+            }
+        }
+        if (!change.keys().isEmpty()) {
+            searchKeys(plan, change.keys(), target);
+        }
+        return plan.steps().stream().map(this::assessment).toList();
+    }
+
+    private void skip(SchemaPlan plan, EntityType type) {
+        plan.steps().stream()
+                .filter(step ->
+                        step.category().readsRows()
+                                && step.subject().orElseThrow().number() == type.number())
+                .forEach(skipped::add);
+    }
+
+    private SchemaMigrationResult.Assessment assessment(SchemaStep step) {
+        Violations violations = found.getOrDefault(step, new Violations(0));
+        return new SchemaMigrationResult.Assessment(
+                step,
+                step.subject().map(stored::count).orElse(0L),
+                violations.total(),
+                violations.first(),
+                !skipped.contains(step));
+    }
+
+    private Violations violations(SchemaStep step) {
+        return found.computeIfAbsent(
+                step, _ -> new Violations(SchemaMigrationResult.Assessment.LISTED_MAX));
+    }
+
+    private void add(SchemaStep step, Violation violation) {
+        violations(step).add(violation);
+    }
+
+    private boolean isLate() {
+        return !deadline.left(context.environment().clock()).isPositive();
+    }
+
+    /** Returns whether it has read all rows. */
+    private boolean each(EntityType type, BiConsumer<Ref, Entry> row) {
+        for (Entry entry : stored.scan(space -> space.rows(type))) {
+            if (++read > rowsMax || isLate()) {
+                return false;
+            }
+            row.accept(GraphKeys.ref(type, entry.key()), entry);
+        }
+        return true;
+    }
+
+    private boolean search(TypeChange change) {
+        try (var claims =
+                new ExternalSorter(context.loads().folder(), context.loads().partBytes())) {
+            boolean complete =
+                    each(
+                            change.type(),
+                            (ref, entry) ->
+                                    change.prepare(
+                                                    rows.values(ref, entry.value()),
+                                                    () -> rows.key(ref).toString(),
+                                                    this::add)
+                                            .ifPresent(row -> {
+                                                for (Constraint.Unique unique :
+                                                        change.uniques().keySet()) {
+                                                    row.unique(unique, ref)
+                                                            .ifPresent(values ->
+                                                                    claims.add(
+                                                                            values.encode(),
+                                                                            ref.tuple().encode()));
+                                                }
+                                            }));
+            KeyedBytes first = null;
+            for (Iterator<KeyedBytes> sorted = claims.sorted(); sorted.hasNext(); ) {
+                KeyedBytes next = sorted.next();
+                if (first != null && Arrays.equals(first.key(), next.key())) {
+                    alike(change, next, first);
+                } else {
+                    first = next;
+                }
+            }
+            return complete;
+        }
+    }
+
+    private void alike(TypeChange change, KeyedBytes claim, KeyedBytes first) {
+        Tuple values = Tuple.decode(claim.key());
+        EntityKey one = rows.key(Ref.of(change.type(), Tuple.decode(claim.value())));
+        EntityKey other = rows.key(Ref.of(change.type(), Tuple.decode(first.value())));
+        change.uniques()
+                .forEach((unique, step) -> {
+                    if (unique.number() == values.number(0)) {
+                        add(
+                                step,
+                                Uniqueness.alike(
+                                        one.toString(), one, other, change.describe(values)));
+                    }
+                });
+    }
+
+    /** The types are copied together, so the first step gets all obstacles. */
+    private void searchKeys(SchemaPlan plan, List<SchemaStep.ChangeKey> keys, RowMapper target) {
+        read += keys.stream().mapToLong(key -> stored.count(key.before())).sum();
+        if (read > rowsMax) {
+            keys.forEach(key -> skip(plan, key.before()));
+            return;
+        }
+        var nothing = new ListedChanges(target, stored, Difference.Selection.first(0));
+        try {
+            var _ =
+                    new KeyCopy(context, stored, rows, target, keys)
+                            .write(
+                                    nothing,
+                                    violations(keys.getFirst()),
+                                    (_, _) -> {
+                                        if (isLate()) {
+                                            throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
+                                        }
+                                    });
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.DEADLINE_EXCEEDED) {
+                throw e;
+            }
+            keys.forEach(key -> skip(plan, key.before()));
+        }
+    }
+}

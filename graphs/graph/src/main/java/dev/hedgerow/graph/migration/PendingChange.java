@@ -1,0 +1,110 @@
+package dev.hedgerow.graph.migration;
+
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.SchemaStep;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of the schema that writers obey and readers do not see yet. Types that get a new key
+ * are not part of it: they are copied at the end. Thread-safe.
+ */
+public final class PendingChange {
+    public static final PendingChange NONE = new PendingChange(Map.of(), Map.of(), List.of());
+
+    private final Map<Integer, TypeChange> types;
+    private final Map<DegreeLimit, SchemaStep> limits;
+    private final List<DegreeLimit> ordered;
+    private final List<SchemaStep.ChangeKey> keys;
+
+    private PendingChange(
+            Map<Integer, TypeChange> types,
+            Map<DegreeLimit, SchemaStep> limits,
+            List<SchemaStep.ChangeKey> keys) {
+        this.types = types;
+        this.limits = limits;
+        this.ordered = List.copyOf(limits.keySet());
+        this.keys = keys;
+    }
+
+    /**
+     * @param steps from one schema to the other
+     * @throws HedgerowException SCHEMA_INVALID for an invalid expression, and for steps that do not
+     *     go together
+     */
+    public static PendingChange of(
+            SchemaHistory history, RowMapper current, RowMapper target, List<SchemaStep> steps) {
+        List<SchemaStep.ChangeKey> keys =
+                steps.stream()
+                        .filter(SchemaStep.ChangeKey.class::isInstance)
+                        .map(SchemaStep.ChangeKey.class::cast)
+                        .toList();
+        if (!keys.isEmpty()
+                && steps.stream().anyMatch(SchemaStep.TightenCardinality.class::isInstance)) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "One schema change cannot have a new key and a stricter @card: apply one after the other");
+        }
+        var types = new LinkedHashMap<Integer, TypeChange>();
+        for (TypeRowCodec rows : current.all()) {
+            EntityType type = rows.type();
+            List<SchemaStep> own =
+                    steps.stream()
+                            .filter(step ->
+                                    step.category().readsRows()
+                                            && step.subject().orElseThrow().number()
+                                                    == type.number())
+                            .toList();
+            if (own.isEmpty()) {
+                continue;
+            }
+            Optional<SchemaStep.ChangeKey> key = keys.stream().filter(own::contains).findFirst();
+            TypeRowCodec after =
+                    target.schema()
+                            .find(key.map(SchemaStep.ChangeKey::after).orElse(type).number())
+                            .map(target::of)
+                            .orElse(rows);
+            var change =
+                    new TypeChange(
+                            rows,
+                            after,
+                            new RowConverter(
+                                    history, current.schema().version(), type, after.type()),
+                            own);
+            if (key.isEmpty() && !change.isEmpty()) {
+                types.put(type.number(), change);
+            }
+        }
+        return new PendingChange(types, DegreeLimit.tightened(steps, target.schema()), keys);
+    }
+
+    /** What is demanded of the rows of a type; null for nothing. */
+    public @Nullable TypeChange of(int type) {
+        return types.get(type);
+    }
+
+    List<TypeChange> types() {
+        return List.copyOf(types.values());
+    }
+
+    /** The stricter limits for the numbers of edges. */
+    public List<DegreeLimit> limits() {
+        return ordered;
+    }
+
+    SchemaStep stepOf(DegreeLimit limit) {
+        return Objects.requireNonNull(limits.get(limit));
+    }
+
+    List<SchemaStep.ChangeKey> keys() {
+        return keys;
+    }
+}

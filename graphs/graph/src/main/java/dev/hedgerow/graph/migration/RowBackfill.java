@@ -1,0 +1,247 @@
+package dev.hedgerow.graph.migration;
+
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.write.Uniqueness;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store.Outcome;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Validates and converts the stored rows for a pending schema, in pages that store their progress.
+ * Writers obey that schema already, so one pass is enough. A page depends only on the rows that it
+ * writes, and so cannot be overtaken for ever: a row that a writer has changed needs no write.
+ *
+ * <p>The progress is {@code (task, last key or null, rows)}. The tasks are the types, then the
+ * limits.
+ */
+public final class RowBackfill {
+    /** Writers wait for the commit of a page, so it is small. */
+    private static final int PAGE = 500;
+
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final Duration WAIT = Duration.ofMillis(50);
+    private static final TransactionOptions OPTIONS =
+            TransactionOptions.DEFAULT.withAttempts(2).withTimeout(TransactionOptions.TIMEOUT_MAX);
+
+    private final GraphContext context;
+    private final String branch;
+    private final int version;
+
+    RowBackfill(GraphContext context, String branch, int version) {
+        this.context = context;
+        this.branch = branch;
+        this.version = version;
+    }
+
+    static void begin(Transaction tx, BranchKeys space) {
+        tx.put(space.migration(), Tuple.of(0, null, 0));
+    }
+
+    /** Stops the backfill for a while, so that a long transaction can commit. */
+    public static void pause(GraphContext context, BranchKeys space, Duration duration) {
+        long until = context.store().time().plus(duration).toEpochMilli();
+        context.store()
+                .transact(tx -> {
+                    tx.max(space.migrationPause(), until);
+                    return until;
+                });
+    }
+
+    /** Whether every stored row obeys the pending schema. */
+    static boolean isDone(Reader reader, BranchKeys space, PendingChange change) {
+        return reader.get(space.migration()).orElseThrow().tuple().number(0)
+                == change.types().size() + change.limits().size();
+    }
+
+    private sealed interface Page {
+        record Written(int size, long rows, long total) implements Page {}
+
+        record Paused() implements Page {}
+
+        record Done() implements Page {}
+    }
+
+    /**
+     * @throws HedgerowException SCHEMA_INVALID with the first rows that prevent the change
+     */
+    void run(SchemaMigrationResult.Progress progress) {
+        int size = PAGE;
+        var last = new Page.Written(0, 0, 0);
+        while (true) {
+            progress.at(last.rows(), last.total());
+            Page page;
+            try {
+                int rows = size;
+                page =
+                        ((Outcome.Committed<Page>)
+                                        context.store().transact(OPTIONS, tx -> next(tx, rows)))
+                                .value();
+                size = Math.min(PAGE, 2 * size);
+                context.schemas()
+                        .backfilled()
+                        .add(page instanceof Page.Written written ? written.size() : 0);
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.TRANSACTION_CONFLICT && e.failure() != Failure.LOCKED) {
+                    throw e;
+                }
+                size = Math.max(1, size / 4);
+                page = e.failure() == Failure.LOCKED ? new Page.Paused() : last;
+            }
+            switch (page) {
+                case Page.Written written -> last = written;
+                case Page.Paused _ -> context.environment().clock().sleep(WAIT);
+                case Page.Done _ -> {
+                    return;
+                }
+            }
+        }
+    }
+
+    private Page next(Transaction tx, int size) {
+        BranchRecord record = BranchRecord.read(tx, context.id(), branch);
+        if (record.pendingVersion() != version) {
+            return new Page.Done();
+        }
+        RowMapper rows = context.rows(record);
+        BranchOverlay stored = BranchOverlay.snapshot(context.id(), record, tx);
+        BranchKeys space = stored.space();
+        if (isDone(tx, space, rows.pending())) {
+            return new Page.Done();
+        }
+        if (tx.get(space.migrationPause())
+                .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())
+                .isPresent()) {
+            return new Page.Paused();
+        }
+        List<TypeChange> types = rows.pending().types();
+        List<EntityType> tasks =
+                Stream.<EntityType>concat(
+                                types.stream().map(TypeChange::type),
+                                rows.pending().limits().stream().map(DegreeLimit::end))
+                        .toList();
+        Tuple at = tx.get(space.migration()).orElseThrow().tuple();
+        int task = (int) at.number(0);
+        EntityType type = tasks.get(task);
+        List<Entry> page =
+                page(
+                        stored,
+                        type,
+                        at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1))),
+                        size);
+        var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
+        BranchOverlay live = BranchOverlay.of(context.id(), record, tx);
+        for (Entry entry : page) {
+            if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX) {
+                break;
+            }
+            Ref ref = GraphKeys.ref(type, entry.key());
+            if (task < types.size()) {
+                backfill(tx, live, rows, types.get(task), entry, violations);
+            } else {
+                rows.pending()
+                        .limits()
+                        .get(task - types.size())
+                        .check(stored, rows, ref.tuple(), 0, () -> rows.key(ref).toString())
+                        .ifPresent(violations::add);
+            }
+        }
+        if (!violations.isEmpty()) {
+            throw SchemaMigration.prevented(violations.first());
+        }
+        long done = at.number(2) + page.size();
+        tx.put(
+                space.migration(),
+                page.isEmpty()
+                        ? Tuple.of(task + 1, null, done)
+                        : Tuple.of(task, GraphKeys.ref(type, page.getLast().key()).tuple(), done));
+        return new Page.Written(
+                page.size(), done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
+    }
+
+    private static List<Entry> page(
+            BranchOverlay stored, EntityType type, Optional<Ref> last, int size) {
+        var page = new ArrayList<Entry>(size);
+        long bytes = 0;
+        Iterator<Entry> entries =
+                stored.scan(
+                                space ->
+                                        last.map(ref -> space.rows(type).after(space.row(ref)))
+                                                .orElse(space.rows(type)),
+                                size + 1)
+                        .iterator();
+        while (page.size() < size && bytes < PAGE_BYTES && entries.hasNext()) {
+            page.add(entries.next());
+            bytes += page.getLast().value().length;
+        }
+        return page;
+    }
+
+    private static void backfill(
+            Transaction tx,
+            BranchOverlay live,
+            RowMapper rows,
+            TypeChange change,
+            Entry entry,
+            Violations violations) {
+        Ref ref = GraphKeys.ref(change.type(), entry.key());
+        Supplier<String> place = () -> rows.key(ref).toString();
+        TypeChange.Prepared row =
+                change.prepare(
+                                rows.values(ref, entry.value()),
+                                place,
+                                (_, violation) -> violations.add(violation))
+                        .orElse(null);
+        if (row == null) {
+            return;
+        }
+        Key key = live.space().row(ref);
+        if (!row.isIn(entry.value())) {
+            tx.addReadConflict(key);
+            tx.put(key, TypeRowCodec.rewritten(row.stored(), entry));
+        }
+        for (Constraint.Unique unique : change.uniques().keySet()) {
+            row.unique(unique, ref)
+                    .ifPresent(values -> {
+                        Optional<Entry> holder =
+                                live.get(space -> space.unique(ref.type(), values));
+                        if (holder.isEmpty()) {
+                            tx.addReadConflict(key);
+                            tx.put(live.space().unique(ref.type(), values), ref.tuple());
+                        } else if (!Arrays.equals(holder.get().value(), ref.tuple().encode())) {
+                            violations.add(
+                                    Uniqueness.alike(
+                                            place.get(),
+                                            rows.key(ref),
+                                            rows.key(Ref.of(change.type(), holder.get().tuple())),
+                                            change.describe(values)));
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.hedgerow.graph.migration;
+
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.Values;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts rows from one version of a type to any other one, earlier or later. The result depends
+ * only on the row and the two versions. Thread-safe.
+ */
+public final class RowConverter {
+    private static final Pattern MENTIONS_NULL =
+            Pattern.compile("(?i)\\b(nullif|(then|else)\\s+null)\\b");
+    private static final int SHOWN_MAX = 1_000;
+
+    private final Map<Integer, Source> sources = new LinkedHashMap<>();
+    private final Set<Integer> inputs = new HashSet<>();
+
+    /**
+     * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
+     * that has corrected it.
+     *
+     * @param input the values that it was computed from, as text
+     */
+    public record Failed(String input, String problem, String fix) {}
+
+    @FunctionalInterface
+    private interface Source {
+        @Nullable Object of(Map<Integer, Object> row);
+    }
+
+    /** The version of the type that rows have. */
+    private record Origin(SchemaHistory history, int version, EntityType type) {}
+
+    /**
+     * @param version of the schema that has {@code from}
+     * @throws HedgerowException SCHEMA_INVALID for an invalid expression
+     */
+    public RowConverter(SchemaHistory history, int version, EntityType from, EntityType to) {
+        var origin = new Origin(history, version, from);
+        to.properties().forEach(each -> sources.put(each.number(), source(origin, to, each)));
+    }
+
+    /** The values by number in the other version, without nulls. Some can be {@link Failed}. */
+    public Map<Integer, Object> convert(Map<Integer, Object> row) {
+        var converted = new LinkedHashMap<Integer, Object>();
+        sources.forEach((number, source) -> {
+            Object value = source.of(row);
+            if (value != null) {
+                converted.put(number, value);
+            }
+        });
+        return converted;
+    }
+
+    /** Whether the values of a property are kept, or go into a conversion. */
+    public boolean reads(Property property) {
+        return inputs.contains(property.number());
+    }
+
+    /** The row with the input in place of each value that does not convert, for messages. */
+    public static @Nullable Map<Integer, Object> shown(@Nullable Map<Integer, Object> row) {
+        if (row == null) {
+            return null;
+        }
+        var shown = new LinkedHashMap<>(row);
+        shown.replaceAll((_, value) -> value instanceof Failed failed ? failed.input() : value);
+        return shown;
+    }
+
+    private Source source(Origin origin, EntityType owner, Property property) {
+        int number = property.number();
+        Optional<Property> stored = origin.type().shape().find(number);
+        if (stored.isPresent()) {
+            inputs.add(number);
+            Source same = row -> row.get(number);
+            return stored.get().type().equals(property.type()) ? same : cast(same, property);
+        }
+        RowDefinition.Conversion conversion = owner.shape().conversions().get(number);
+        if (conversion == null) {
+            Object filler = property.filler().orElse(null);
+            return _ -> filler;
+        }
+        Optional<EntityType> earlier =
+                origin.history().rows(conversion.from()).schema().find(origin.type().number());
+        if (earlier.isEmpty()) {
+            return _ -> null;
+        }
+        return conversion
+                .expression()
+                .map(text -> computed(origin, earlier.get(), text, property, conversion.replaces()))
+                .orElseGet(() ->
+                        cast(
+                                input(
+                                        origin,
+                                        earlier.get(),
+                                        earlier.get().shape().property(conversion.replaces())),
+                                property));
+    }
+
+    /** An input that the rows' own branch has dropped is unknown, not null. */
+    private Source input(Origin origin, EntityType owner, Property property) {
+        if (origin.type().shape().find(property.number()).isEmpty()
+                && origin.history()
+                        .hadProperty(origin.version(), owner.number(), property.number())) {
+            var failed =
+                    new Failed(
+                            "",
+                            "`%s` is the input of a conversion, but was dropped"
+                                    .formatted(property.name()),
+                            "restore it, or apply one schema to both branches");
+            return _ -> failed;
+        }
+        return source(origin, owner, property);
+    }
+
+    private static Source cast(Source input, Property property) {
+        return row -> {
+            Object value = input.of(row);
+            return value == null || value instanceof Failed
+                    ? value
+                    : value(Values.cast(property, value, ""), List.of(value));
+        };
+    }
+
+    private Source computed(
+            Origin origin, EntityType earlier, String text, Property property, int replaces) {
+        Graphs.Expression expression =
+                origin.history().expressions().compile(text, earlier, property);
+        List<Source> arguments =
+                expression.inputs().stream().map(each -> input(origin, earlier, each)).toList();
+        // toInteger() and its like give null for what they cannot read: only an explicit null may
+        // drop a value
+        int guarded =
+                MENTIONS_NULL.matcher(text).find()
+                        ? -1
+                        : expression.inputs().stream()
+                                .map(Property::number)
+                                .toList()
+                                .indexOf(replaces);
+        return row -> {
+            var values = new ArrayList<@Nullable Object>(arguments.size());
+            for (Source argument : arguments) {
+                Object value = argument.of(row);
+                if (value instanceof Failed) {
+                    return value;
+                }
+                values.add(value);
+            }
+            Object value = value(expression.evaluate(values), values);
+            if (value == null && guarded >= 0 && values.get(guarded) != null) {
+                return new Failed(
+                        text(values),
+                        "%s: the expression gives null for %s"
+                                .formatted(property.name(), text(values)),
+                        "correct the value, or drop it with nullIf() or CASE … THEN null");
+            }
+            return value;
+        };
+    }
+
+    private static @Nullable Object value(
+            Values.Outcome outcome, List<? extends @Nullable Object> input) {
+        return switch (outcome) {
+            case Values.Typed(Object value) -> value;
+            case Values.Refused(Violation violation) ->
+                    new Failed(
+                            text(input),
+                            violation.problem(),
+                            "correct the value, or say in @convert what it becomes");
+        };
+    }
+
+    private static String text(List<? extends @Nullable Object> input) {
+        String text =
+                input.stream()
+                        .map(each -> String.valueOf(Values.toJson(each, false)))
+                        .collect(Collectors.joining(", "));
+        return text.length() > SHOWN_MAX
+                ? text.substring(0, text.offsetByCodePoints(0, SHOWN_MAX / 2)) + "…"
+                : text;
+    }
+}

@@ -1,0 +1,342 @@
+package dev.hedgerow.graph.migration;
+
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.index.IndexBackfill;
+import dev.hedgerow.graph.load.BulkLoadSink;
+import dev.hedgerow.graph.load.KeyCopy;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SchemaVersions;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaPlan;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.BulkLoad;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Migrates a branch to another schema. Every write reads the row of the branch, which names the
+ * current and the pending version, so no write continues with the rules from before a step. Indexes
+ * are filled after the commit; see {@link IndexBackfill}.
+ */
+public final class SchemaMigration {
+    /** An operation records only the message of its failure, so that names some rows. */
+    private static final int NAMED_MAX = 3;
+
+    private static final Duration LOCK_WAIT = Duration.ofMillis(100);
+
+    private final GraphContext context;
+
+    public SchemaMigration(GraphContext context) {
+        this.context = context;
+    }
+
+    private SchemaPlan plan(BranchSnapshot open, Schema requested) {
+        SchemaPlan plan =
+                plan(open.layers().layers().getFirst().reader(), open.branch(), requested);
+        var steps = new ArrayList<>(plan.steps());
+        for (var each :
+                IndexBackfill.unfilled(
+                        open.layers(), context.rows(open.branch().schemaVersion()))) {
+            steps.add(new SchemaStep.FillIndex(each.type(), each.index()));
+        }
+        if (open.branch().pendingVersion() != 0 && !continues(open.branch(), plan)) {
+            steps.add(new SchemaStep.AbandonChange(open.branch().pendingVersion()));
+        }
+        return new SchemaPlan(plan.result(), steps);
+    }
+
+    private SchemaPlan plan(Reader reader, BranchRecord branch, Schema requested) {
+        int version = branch.schemaVersion();
+        return Schemas.evolve(
+                context.rows(version).schema(),
+                requested,
+                new SchemaHistory(context).all(reader),
+                SchemaVersions.ancestors(reader, context.id(), version));
+    }
+
+    private boolean continues(BranchRecord branch, SchemaPlan plan) {
+        return branch.pendingVersion() != 0
+                && Schemas.print(context.rows(branch.pendingVersion()).schema())
+                        .equals(Schemas.print(plan.result()))
+                && plan.readsRows();
+    }
+
+    /** See {@code Graph.planSchema}. */
+    public SchemaMigrationResult.Preview assess(String branch, Schema requested, long rowsMax) {
+        try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
+            int version = open.branch().schemaVersion();
+            SchemaPlan plan = plan(open, requested);
+            int result =
+                    continues(open.branch(), plan)
+                            ? open.branch().pendingVersion()
+                            : plan.result().version();
+            return new SchemaMigrationResult.Preview(
+                    version,
+                    result,
+                    new ObstacleSearch(context, open.layers(), context.rows(version), rowsMax)
+                            .assess(plan));
+        }
+    }
+
+    /** See {@code Graph.changeSchema}. */
+    public SchemaMigrationResult change(
+            Transaction tx,
+            String name,
+            Schema requested,
+            Optional<Integer> ifVersion,
+            String actor) {
+        BranchRecord branch = BranchRecord.read(tx, context.id(), name);
+        int version = branch.schemaVersion();
+        if (ifVersion.isPresent() && ifVersion.get() != version) {
+            throw HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "The branch '%s' follows version %d of the schema, not %d: plan again"
+                            .formatted(name, version, ifVersion.get()));
+        }
+        SchemaPlan plan = plan(tx, branch, requested);
+        List<String> steps = plan.steps().stream().map(SchemaStep::toString).toList();
+        Schema current = context.rows(version).schema();
+        if (continues(branch, plan)) {
+            return new SchemaMigrationResult(
+                    version,
+                    branch.pendingVersion(),
+                    steps,
+                    dropped(current, context.rows(branch.pendingVersion()).schema()));
+        }
+        var dropped = new ArrayList<>(dropped(current, plan.result()));
+        if (branch.pendingVersion() != 0) {
+            dropped.addAll(abandon(tx, branch));
+        }
+        if (!steps.isEmpty()) {
+            SchemaVersions.write(tx, context.id(), plan.result(), version);
+        }
+        if (plan.readsRows()) {
+            // an invalid expression must fail here, and not in every writer
+            var _ =
+                    PendingChange.of(
+                            new SchemaHistory(context),
+                            context.rows(version),
+                            new RowMapper(plan.result()),
+                            plan.steps());
+            tx.put(
+                    GraphKeys.branch(context.id(), name),
+                    branch.withPending(plan.result().version()).value(false));
+            RowBackfill.begin(tx, space(branch));
+        } else if (!steps.isEmpty()) {
+            CommitCodec.write(
+                    tx,
+                    space(branch),
+                    follow(tx, branch, plan.result(), actor),
+                    Counts.NONE,
+                    List.of());
+        }
+        return new SchemaMigrationResult(version, plan.result().version(), steps, dropped);
+    }
+
+    private BranchKeys space(BranchRecord branch) {
+        return new BranchKeys(context.id(), branch.number());
+    }
+
+    private CommitCodec.Head follow(
+            Transaction tx, BranchRecord branch, Schema schema, String actor) {
+        follow(tx, context, branch, new RowMapper(schema));
+        return new CommitCodec.Head(
+                actor, "schema version " + schema.version(), Optional.empty(), schema.version());
+    }
+
+    /** Switches a branch to another version. The caller writes the commit. */
+    public static void follow(
+            Transaction tx, GraphContext context, BranchRecord branch, RowMapper rows) {
+        tx.put(
+                GraphKeys.branch(context.id(), branch.name()),
+                branch.withSchema(rows.schema().version()).value(false));
+        var history = new SchemaHistory(context);
+        Schema before = context.rows(branch.schemaVersion()).schema();
+        for (TypeRowCodec type : rows.all()) {
+            int number = type.type().number();
+            if (before.find(number).isEmpty() && !history.hadType(before.version(), number)) {
+                IndexBackfill.begin(tx, new BranchKeys(context.id(), branch.number()), type);
+            }
+        }
+    }
+
+    /** See {@code Graph.completeSchema}. */
+    public void complete(
+            String name, int version, String actor, SchemaMigrationResult.Progress progress) {
+        new RowBackfill(context, name, version).run(progress);
+        while (true) {
+            try {
+                publish(name, version, actor, progress);
+                return;
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.LOCKED) {
+                    throw e;
+                }
+                progress.at(0, 0);
+                context.environment().clock().sleep(LOCK_WAIT);
+            }
+        }
+    }
+
+    private void publish(
+            String name, int version, String actor, SchemaMigrationResult.Progress progress) {
+        BranchRecord branch;
+        try (var now = context.store().snapshot()) {
+            branch = BranchRecord.read(now, context.id(), name);
+            if (isPublished(now, branch, version)) {
+                return;
+            }
+        }
+        RowMapper rows = context.rows(branch);
+        RowMapper target = context.rows(version);
+        if (rows.pending().keys().isEmpty()) {
+            publish(
+                    branch,
+                    actor,
+                    (tx, head) ->
+                            CommitCodec.write(tx, space(branch), head, Counts.NONE, List.of()));
+            return;
+        }
+        try (BulkLoad load = context.store().bulkLoad(space(branch).loaded());
+                var open = BranchSnapshot.open(context, new ViewAddress.Head(name))) {
+            var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
+            KeyCopy.Result copied =
+                    new KeyCopy(context, open.layers(), rows, target, rows.pending().keys())
+                            .write(BulkLoadSink.of(load, open.layers()), violations, progress);
+            if (!violations.isEmpty()) {
+                throw prevented(violations.first());
+            }
+            load.finish();
+            publish(
+                    branch,
+                    actor,
+                    (tx, head) -> {
+                        tx.publish(load);
+                        copied.deltas().forEach(tx::add);
+                        CommitCodec.writeLoaded(
+                                tx, space(branch), head, copied.counts(), load.begun());
+                    });
+        }
+    }
+
+    private void publish(
+            BranchRecord pending, String actor, BiConsumer<Transaction, CommitCodec.Head> commit) {
+        int version = pending.pendingVersion();
+        context.store()
+                .transact(tx -> {
+                    BranchRecord branch = BranchRecord.read(tx, context.id(), pending.name());
+                    if (!isPublished(tx, branch, version)) {
+                        if (!RowBackfill.isDone(
+                                tx, space(branch), context.rows(branch).pending())) {
+                            throw new IllegalStateException(
+                                    "the backfill of version %d is not done".formatted(version));
+                        }
+                        tx.delete(space(branch).migration());
+                        commit.accept(
+                                tx, follow(tx, branch, context.rows(version).schema(), actor));
+                    }
+                    return version;
+                });
+    }
+
+    /** A change is recognized by its version, however far the branch has moved since. */
+    private boolean isPublished(Reader reader, BranchRecord branch, int version) {
+        if (branch.pendingVersion() == version) {
+            return false;
+        }
+        if (SchemaVersions.ancestors(reader, context.id(), branch.schemaVersion())
+                .contains(version)) {
+            return true;
+        }
+        throw HedgerowException.of(
+                Failure.WRONG_STATE,
+                "The schema change of '%s' was abandoned, and nothing was changed: apply it again"
+                        .formatted(branch.name()));
+    }
+
+    static HedgerowException prevented(List<Violation> rows) {
+        return HedgerowException.refused(
+                Failure.SCHEMA_INVALID,
+                "Rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
+                        + rows.stream()
+                                .limit(NAMED_MAX)
+                                .map(Violation::toString)
+                                .collect(Collectors.joining("; ")),
+                Map.of("rows", rows.size()),
+                rows);
+    }
+
+    /** See {@code Graph.abandonSchema}. */
+    public void abandon(String name, int version) {
+        List<SchemaMigrationResult.Dropped> built =
+                context.store()
+                        .transact(tx ->
+                                BranchRecord.find(tx, context.id(), name)
+                                        .filter(branch -> branch.pendingVersion() == version)
+                                        .map(branch -> abandon(tx, branch))
+                                        .orElse(List.of()));
+        if (!built.isEmpty()) {
+            new IndexBackfill(context).clear(name, built);
+        }
+    }
+
+    /** Returns the unique rules whose entries were begun. Converted values stay in rows, unread. */
+    private List<SchemaMigrationResult.Dropped> abandon(Transaction tx, BranchRecord branch) {
+        tx.put(GraphKeys.branch(context.id(), branch.name()), branch.withPending(0).value(false));
+        return context.rows(branch).pending().types().stream()
+                .flatMap(type ->
+                        type.uniques().keySet().stream()
+                                .map(unique ->
+                                        new SchemaMigrationResult.Dropped(
+                                                type.type().number(), unique.number(), true)))
+                .toList();
+    }
+
+    /** The rules with entries that the first schema has, and the second does not. */
+    public static List<SchemaMigrationResult.Dropped> dropped(Schema before, Schema after) {
+        var dropped = new ArrayList<SchemaMigrationResult.Dropped>();
+        for (TypeRowCodec earlier : new RowMapper(before).all()) {
+            int type = earlier.type().number();
+            List<Constraint> kept = after.find(type).map(EntityType::constraints).orElse(List.of());
+            Stream.<Constraint>concat(earlier.uniques().stream(), earlier.indexes().stream())
+                    // the entries of a dropped type stay with its rows, so that the drop takes
+                    // constant time
+                    .filter(rule ->
+                            after.find(type).isPresent()
+                                    && kept.stream()
+                                            .noneMatch(each -> each.number() == rule.number()))
+                    .forEach(rule ->
+                            dropped.add(
+                                    new SchemaMigrationResult.Dropped(
+                                            type,
+                                            rule.number(),
+                                            rule instanceof Constraint.Unique)));
+        }
+        return dropped;
+    }
+}
