@@ -1,5 +1,9 @@
 package dev.hedgerow.query;
 
+import java.util.Collections;
+import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.graph.RestoreRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.CreateBranch;
@@ -55,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
  * recursive strategy. Between writes and merges, branches are deleted, created again and forked
- * from earlier commits, schemas change, releases are pinned, and the retention passes. The model
+ * from earlier commits, schemas change in every direction, earlier states are restored, releases are pinned, and the retention passes. The model
  * forgets nothing, so none of this may change the result of a merge.
  */
 class MergeModelTest {
@@ -63,9 +67,6 @@ class MergeModelTest {
     private static final int BRANCHES = 5;
     private static final int STEPS = 70;
     private static final Object UNSETTLED = "unsettled";
-
-    /** Properties that branches add on their own, in any order. */
-    private static final Map<String, String> ADDED = Map.of("c", "I64 @default(1)", "d", "I64?");
 
     @TempDir private Path folder;
 
@@ -79,7 +80,8 @@ class MergeModelTest {
         var options = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
         int merged = 0;
         int refused = 0;
-        for (int play = 0; play < Scale.of(600, 60); play++) {
+var seen = new TreeSet<String>();
+for (int play = 0; play < Scale.of(600, 60); play++) {
             var environment = Environment.system();
             var disk = new MemoryDisk(environment.clock());
             try (Store store = Stores.open(disk.attach(), environment, options)) {
@@ -88,33 +90,37 @@ class MergeModelTest {
                 run.play();
                 merged += run.merged;
                 refused += run.refused;
+seen.addAll(run.seen);
             }
         }
         assertThat(merged).as("seed %d", seed).isGreaterThan(100);
         assertThat(refused).as("seed %d", seed).isGreaterThan(20);
-    }
-
-    private static String schema(Collection<String> added) {
-        return added.stream()
-                .map(name -> name + ": " + ADDED.get(name))
-                .collect(
-                        Collectors.joining(
-                                " ", "node P { name: String @key a: I64? b: I64? ", " }"));
+assertThat(seen).as("seed %d", seed).contains("checked", "converting", "soft drop", "obstacle", "dropped write", "converted side");
     }
 
     /**
      * A commit of the model.
      *
-     * @param rows by key, with their values by property; also defaults of properties not yet added
-     * @param added the added properties of its schema
-     */
+     * @param rows by key, with their other values by property
+*/
     private record Version(
             int number,
             CommitTimestamp commit,
             List<Version> parents,
             Map<String, Map<String, Object>> rows,
-            Set<String> added) {
-        Set<Version> reach() {
+            ModelSchema schema) {
+/** The rows in another schema; none if that has another key. */
+Map<String, Map<String, Object>> rowsIn(ModelSchema other) {
+var converted = new TreeMap<String, Map<String, Object>>();
+if (other.type() == schema.type()) { rows.forEach((key, row) -> converted.put(key, schema.convert(row, other, this::had))); }
+return converted;
+}
+
+private boolean had(ModelSchema.Column column) {
+return reach().stream().anyMatch(each -> each.schema().type() == schema.type() && each.schema().has(column));
+}
+
+Set<Version> reach() {
             var reach = new HashSet<Version>();
             var open = new ArrayList<>(List.of(this));
             while (!open.isEmpty()) {
@@ -151,7 +157,9 @@ class MergeModelTest {
         private final Map<String, List<Version>> releases = new TreeMap<>();
 
         private final List<String> story = new ArrayList<>();
-        private int versions;
+        private final Set<String> seen = new HashSet<>();
+private final boolean evolves;
+private int versions;
         private int merged;
         private int refused;
 
@@ -164,20 +172,20 @@ class MergeModelTest {
             this.store = store;
             this.random = random;
             this.context = context;
+evolves = random.nextInt(3) > 0;
             var environment = Environment.system();
-            var graphs = new Graphs(store, environment, limits);
-            graph = graphs.create(new CreateGraph("t", "g", schema(Set.of()), "g.pg", "ann"));
+            var graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
+            graph = graphs.create(new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
             var operations = new Operations(store, environment);
             queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
-            commit("main", List.of(), Map.of(), Set.of());
+            commit("main", List.of(), Map.of());
         }
 
         private void commit(
                 String branch,
                 List<Version> parents,
-                Map<String, Map<String, Object>> rows,
-                Set<String> added) {
-            heads.put(branch, new Version(versions++, graph.head(branch), parents, rows, added));
+                Map<String, Map<String, Object>> rows) {
+            heads.put(branch, new Version(versions++, graph.head(branch), parents, rows, ModelSchema.of(graph.schema(branch), graph)));
         }
 
         void play() {
@@ -185,17 +193,20 @@ class MergeModelTest {
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
-                    switch (random.nextInt(24)) {
+                    switch (random.nextInt(evolves ? 28 : 24)) {
                         case 0, 1, 2 -> fork("b" + random.nextInt(BRANCHES), branch);
                         case 3, 4 -> delete(branch);
-                        case 5 -> addProperty(branch);
+                        case 5 -> change(branch, head(branch).schema().with(random.nextBoolean() ? "c" : "d"));
+case 24, 25, 26 -> change(branch, head(branch).schema().changed(random));
+case 27 -> restore(branch);
                         case 6 -> release(branch);
                         case 7 -> collect(forgets);
                         case 8, 9, 10, 11, 12, 13, 14, 15 -> merge(one(), branch);
-                        default -> write(branch);
+                        default -> write(branch, Optional.empty());
                     }
                 }
                 heads.keySet().forEach(this::check);
+heads.keySet().forEach(this::checkHistory);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(context + "\n" + String.join("\n", story), e);
             }
@@ -252,19 +263,67 @@ class MergeModelTest {
             }
         }
 
-        private void addProperty(String branch) {
-            Version head = head(branch);
-            var added = new TreeSet<>(head.added());
-            if (added.add(random.nextBoolean() ? "c" : "d")) {
-                story.add("%s has the properties %s".formatted(branch, added));
-                Schema schema = Schemas.parse("g.pg", schema(added));
-                store.transact(
-                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
-                commit(branch, List.of(head), head.rows(), added);
-            }
-        }
+        /** Sometimes the branch is written and forked while its rows are checked or converted. */
+private void change(String branch, ModelSchema wanted) {
+story.add("%s (%d) gets %s".formatted(branch, versions, wanted.text()));
+Schema schema = Schemas.parse("g.pg", wanted.text());
+var plan = graph.planSchema(branch, schema, Long.MAX_VALUE).steps();
+var change = store.transact(tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+if (!change.changed()) { return; }
+ModelSchema next = ModelSchema.of(graph.schema(change.version()), graph);
+assertThat(plan.stream().allMatch(step -> step.obstacles() == 0)).as("%s", plan).isEqualTo(next.allows(migrated(head(branch), next).values()));
+boolean isPending = graph.schema(branch).version() != change.version();
+var calls = new int[1];
+try {
+graph.completeSchema(branch, change.version(), "ann", (_, _) -> {
+if (isPending && calls[0]++ < 2 && random.nextBoolean()) { interfere(branch, next); }
+});
+} catch (HedgerowException e) {
+assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
+assertThat(next.allows(migrated(head(branch), next).values())).as("%s", e).isFalse();
+graph.abandonSchema(branch, change.version());
+seen.add("obstacle");
+check(branch);
+return;
+}
+graph.dropIndexEntries(branch, change.dropped());
+graph.fillIndexes(branch, _ -> {});
+plan.forEach(step -> seen.add(step.step().category().toString()));
+commit(branch, List.of(head(branch)), migrated(head(branch), next));
+assertThat(next.allows(head(branch).rows().values())).isTrue();
+check(branch);
+}
 
-        private void release(String branch) {
+private static Map<String, Map<String, Object>> migrated(Version version, ModelSchema next) {
+return version.rowsIn(new ModelSchema(version.schema().type(), next.textKey(), next.columns()));
+}
+
+private void interfere(String branch, ModelSchema pending) {
+if (random.nextInt(3) == 0) {
+fork("b" + random.nextInt(BRANCHES), branch);
+} else if (pending.type() == head(branch).schema().type()) {
+write(branch, Optional.of(pending));
+}
+}
+
+private void restore(String branch) {
+Version head = head(branch);
+Version earlier = head;
+while (random.nextInt(4) > 0 && !earlier.parents().isEmpty()) { earlier = earlier.parents().getFirst(); }
+if (collected) { return; }
+story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
+var request = new RestoreRequest(branch, new ViewAddress.AtCommit(earlier.commit()), Optional.empty(), "", "ann", Optional.empty());
+if (!graph.restore(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+graph.fillIndexes(branch, _ -> {});
+ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
+assertThat(earlier.schema().columns()).allMatch(restored::has);
+commit(branch, List.of(head), earlier.rowsIn(restored));
+}
+assertThat(head(branch).rows()).isEqualTo(earlier.rowsIn(head(branch).schema()));
+check(branch);
+}
+
+private void release(String branch) {
             List<Version> known = releases.getOrDefault(branch, List.of());
             LockClaim claim =
                     queries.locks().acquire(graph.id(), "test", MaterializationLocks.LEASE);
@@ -288,37 +347,49 @@ class MergeModelTest {
         }
 
         /** Writes with Cypher, which begins at the head and its schema whatever is released. */
-        private void write(String branch) {
-            Version head = head(branch);
-            var rows = new TreeMap<>(head.rows());
-            String name = "p" + random.nextInt(ROWS);
-            String key = "P[" + name + "]";
-            Map<String, Object> before = rows.get(key);
-            String cypher;
-            if (before != null && random.nextInt(4) == 0) {
-                cypher = "MATCH (p:P {name: '%s'}) DELETE p".formatted(name);
-                rows.remove(key);
-            } else {
-                var properties = new ArrayList<>(List.of("a", "b"));
-                properties.addAll(head.added());
-                String property = properties.get(random.nextInt(properties.size()));
-                long value = random.nextInt(4);
-                cypher = "MERGE (p:P {name: '%s'}) SET p.%s = %d".formatted(name, property, value);
-                var after =
-                        new TreeMap<String, Object>(
-                                before == null ? Map.of("name", name, "c", 1L) : before);
-                after.put(property, value);
-                rows.put(key, after);
-            }
-            story.add("%s (%d): %s".formatted(branch, versions, cypher));
-            var author = new WriteAccess.Author("ann", "", Optional.empty());
-            var _ = queries.run(graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
-            if (!rows.equals(head.rows())) {
-                commit(branch, List.of(head), rows, head.added());
-            }
-        }
+        private void write(String branch, Optional<ModelSchema> pending) {
+Version head = head(branch);
+ModelSchema schema = head.schema();
+var rows = new TreeMap<>(head.rows());
+String name = Integer.toString(random.nextInt(ROWS));
+String key = "P[" + name + "]";
+Map<String, Object> before = rows.get(key);
+var after = new TreeMap<String, Object>(before == null ? Map.of() : before);
+String cypher = "MERGE (p:P {name: %s})".formatted(literal(schema.key(name)));
+boolean deletes = before != null && random.nextInt(4) == 0;
+if (deletes) {
+cypher += " DELETE p";
+rows.remove(key);
+} else {
+int chosen = random.nextInt(Math.max(1, schema.columns().size()));
+for (ModelSchema.Column column : schema.columns()) {
+if (schema.columns().indexOf(column) == chosen || (before == null && (column.required() || column.name().equals("c")))) {
+Object value = column.text() && random.nextInt(8) == 0 ? "x" : column.value(random.nextInt(4));
+cypher += " SET p.%s = %s".formatted(column.name(), literal(value));
+after.put(column.name(), value);
+}
+}
+rows.put(key, after);
+}
+story.add("%s (%d): %s".formatted(branch, versions, cypher));
+var author = new WriteAccess.Author("ann", "", Optional.empty());
+try {
+var _ = queries.run(graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
+} catch (HedgerowException e) {
+var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
+assertThat(schema.allows(rows.values()) && pending.stream().allMatch(next -> next.allows(refusedState.rowsIn(next).values()))).as("%s", e).isFalse();
+return;
+}
+assertThat(schema.allows(rows.values())).isTrue();
+if (!rows.equals(head.rows())) {
+commit(branch, List.of(head), rows);
+if (!deletes) { pending.ifPresent(next -> assertThat(next.allows(List.of(schema.convert(after, next, _ -> false)))).isTrue()); }
+}
+}
 
-        private static QueryRequest request(String cypher) {
+private static String literal(Object value) { return value instanceof String ? "'" + value + "'" : value.toString(); }
+
+private static QueryRequest request(String cypher) {
             return new QueryRequest(
                     cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
         }
@@ -326,89 +397,132 @@ class MergeModelTest {
         /** The store has the head of the branch, and Cypher reads its release. */
         private void check(String branch) {
             var address = new ViewAddress.Head(branch);
-            var stored = new ArrayList<Object>();
-            try (GraphView view = graph.view(address)) {
-                assertThat(view.schema().version()).isEqualTo(graph.schema(branch).version());
-                for (Node node : view.nodes(view.schema().node("P").orElseThrow())) {
-                    var values = new HashMap<>(node.properties());
-                    values.values().removeIf(Objects::isNull);
-                    stored.add(values);
-                }
-                assertThat(view.schema().node("P").orElseThrow().properties())
-                        .hasSize(3 + head(branch).added().size());
-            }
-            assertThat(stored).as(branch).isEqualTo(visible(head(branch)));
-            Version released = releases.getOrDefault(branch, List.of(head(branch))).getLast();
-            var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
-            assertThat(queries.run(graph, address, read).rows())
-                    .as("readers of " + branch)
-                    .<Object>map(row -> row.getFirst())
-                    .isEqualTo(visible(released));
-        }
+checkStored(address, head(branch));
+checkRead(address, releases.getOrDefault(branch, List.of(head(branch))).getLast());
+}
 
-        private static List<Map<String, Object>> visible(Version version) {
-            var rows = new ArrayList<Map<String, Object>>();
-            for (Map<String, Object> row : version.rows().values()) {
-                var values = new HashMap<>(row);
-                values.keySet()
-                        .removeIf(
-                                name -> ADDED.containsKey(name) && !version.added().contains(name));
-                rows.add(values);
-            }
-            return rows;
-        }
+/** Every readable commit has its own schema and rows, from whichever version it is derived. */
+private void checkHistory(String branch) {
+var commits = new ArrayList<>(List.of(head(branch)));
+while (!commits.getLast().parents().isEmpty()) { commits.add(commits.getLast().parents().getFirst()); }
+Collections.shuffle(commits, random);
+for (Version each : commits) {
+if (!store.oldestReadable().isAfter(each.commit())) {
+var address = new ViewAddress.AtCommit(each.commit());
+checkStored(address, each);
+checkRead(address, each);
+}
+}
+}
 
-        private void merge(String from, String into) {
+private void checkStored(ViewAddress address, Version version) {
+try (GraphView view = graph.view(address)) {
+assertThat(ModelSchema.of(view.schema(), graph)).isEqualTo(version.schema());
+NodeType type = view.schema().node("P").orElseThrow();
+var stored = new ArrayList<Object>();
+for (Node node : view.nodes(type)) {
+var values = new HashMap<>(node.properties());
+// through an index, if there is one
+assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
+values.values().removeIf(Objects::isNull);
+stored.add(values);
+}
+assertThat(stored).as("%s", address).isEqualTo(visible(version)).hasSize((int) view.count(type));
+}
+}
+
+private void checkRead(ViewAddress address, Version version) {
+var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
+assertThat(queries.run(graph, address, read).rows()).as("readers of %s", address).<Object>map(row -> row.getFirst()).isEqualTo(visible(version));
+}
+
+private static List<Map<String, Object>> visible(Version version) {
+var rows = new ArrayList<Map<String, Object>>();
+new TreeMap<>(version.rows()).forEach((key, row) -> {
+rows.add(new HashMap<>(row));
+rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
+});
+return rows;
+}
+
+private void merge(String from, String into) {
             if (from.equals(into)) {
                 return;
             }
             Version ours = head(into);
             Version theirs = head(from);
-            var rows = merged(base(ours.reach(), theirs.reach()), ours.rows(), theirs.rows());
-            story.add("merge %s into %s (%d): %s".formatted(from, into, versions, conflicts(rows)));
-            MergePreview preview;
-            try {
-                preview = graph.previewMerge(from, into);
-            } catch (HedgerowException e) {
-                // a fork from the past can have a base that nothing has protected
-                if (e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier) {
-                    return;
-                }
-                throw e;
-            }
-            List<String> found = preview.conflicts().stream().map(MergeConflict::id).toList();
-            if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
-                // the base of several bases can be gone: then what they dispute is a conflict
-                preview.conflicts().forEach(conflict -> dispute(rows, conflict));
-            }
-            assertThat(found).containsExactlyInAnyOrderElementsOf(conflicts(rows));
-            var request = MergeRequest.of(from, into, "ann");
-            MergeOutcome outcome = graph.merge(request);
-            if (!found.isEmpty()) {
-                refused++;
-                assertThat(outcome).isInstanceOf(Conflicts.class);
-                boolean take = random.nextBoolean();
-                story.add("settled by " + (take ? "theirs" : "ours"));
-                outcome =
-                        graph.merge(
-                                request.otherwise(
-                                        take
-                                                ? new MergeRequest.Resolution.Theirs()
-                                                : new MergeRequest.Resolution.Ours()));
-                settle(rows, take ? theirs.rows() : ours.rows());
-            }
-            assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
-            if (outcome instanceof Merged) {
-                merged++;
-                var added = new TreeSet<>(ours.added());
-                added.addAll(theirs.added());
-                commit(into, List.of(ours, theirs), rows, added);
-            }
-            assertThat(head(into).rows()).isEqualTo(rows);
-            check(into);
-        }
+            story.add("merge %s into %s (%d)".formatted(from, into, versions));
+MergePreview preview;
+try {
+preview = graph.previewMerge(from, into);
+} catch (HedgerowException e) {
+// a fork from the past can have a base that nothing has protected
+if ((e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier) || (evolves && String.valueOf(e.getMessage()).contains("' both "))) { return; }
+throw e;
+}
+ModelSchema schema = ModelSchema.of(preview.schema(), graph);
+var rows = merged(base(ours.reach(), theirs.reach(), schema), ours.rowsIn(schema), theirs.rowsIn(schema));
+Set<String> lostHere = lost(ours, theirs, schema);
+Set<String> lostThere = lost(theirs, ours, schema);
+var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());
+if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
+if (evolves) { return; }
+// the base of several bases can be gone: then what they dispute is a conflict
+preview.conflicts().forEach(conflict -> dispute(rows, conflict));
+}
+assertThat(found).hasSameElementsAs(Stream.of(conflicts(rows), lostHere, lostThere).flatMap(Set::stream).toList());
+var request = MergeRequest.of(from, into, "ann");
+boolean take = random.nextBoolean();
+if (!found.isEmpty()) {
+refused++;
+assertThat(graph.merge(request)).isInstanceOf(Conflicts.class);
+story.add(found + " settled by " + (take ? "theirs" : "ours"));
+request = request.otherwise(take ? new MergeRequest.Resolution.Theirs() : new MergeRequest.Resolution.Ours());
+settle(rows, (take ? theirs : ours).rowsIn(schema));
+}
+if (!lostHere.isEmpty() || !lostThere.isEmpty()) { seen.add("dropped write"); }
+if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
+merge(request, List.of(ours, theirs), rows);
+} else {
+assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
+}
+check(into);
+}
 
-        private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
+private void merge(MergeRequest request, List<Version> sides, Map<String, Map<String, Object>> rows) {
+String into = request.into();
+MergeOutcome outcome = graph.merge(request);
+assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
+if (outcome instanceof Merged) {
+merged++;
+graph.fillIndexes(into, _ -> {});
+commit(into, sides, rows);
+for (ModelSchema.Column column : head(into).schema().columns()) {
+if (column.source() != null && !sides.stream().allMatch(side -> side.schema().has(column))) { seen.add("converted side"); }
+}
+if (!evolves) { sides.forEach(side -> assertThat(side.schema().columns()).allMatch(head(into).schema()::has)); }
+}
+assertThat(head(into).rows()).isEqualTo(rows);
+}
+
+/** The conflicts for what a side has written to parts that the merged schema does not have. */
+private static Set<String> lost(Version side, Version other, ModelSchema merged) {
+var lost = new TreeSet<String>();
+var base = base(side.reach(), other.reach(), side.schema());
+if (side.schema().type() != merged.type()) {
+Stream.concat(base.keySet().stream(), side.rows().keySet().stream()).filter(key -> !Objects.equals(base.get(key), side.rows().get(key))).forEach(lost::add);
+return lost;
+}
+for (ModelSchema.Column column : side.schema().columns()) {
+side.rows().forEach((key, row) -> {
+Object before = base.containsKey(key) ? base.get(key).get(column.name()) : column.filler().orElse(null);
+if (!merged.keeps(side.schema(), column) && row.containsKey(column.name()) && !row.get(column.name()).equals(before)) { lost.add(key + "." + column.name()); }
+});
+}
+return lost;
+}
+
+private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
             rows.computeIfAbsent(conflict.entity().toString(), _ -> new TreeMap<>())
                     .put(conflict.property().orElse(""), UNSETTLED);
         }
@@ -462,12 +576,12 @@ class MergeModelTest {
         }
 
         /** The best common ancestors, merged with each other. */
-        private static Map<String, Map<String, Object>> base(Set<Version> one, Set<Version> other) {
+        private static Map<String, Map<String, Object>> base(Set<Version> one, Set<Version> other, ModelSchema schema) {
             List<Version> best = best(one, other);
-            Map<String, Map<String, Object>> rows = best.getFirst().rows();
+            Map<String, Map<String, Object>> rows = best.getFirst().rowsIn(schema);
             Set<Version> reach = best.getFirst().reach();
             for (Version next : best.subList(1, best.size())) {
-                rows = merged(base(reach, next.reach()), rows, next.rows());
+                rows = merged(base(reach, next.reach(), schema), rows, next.rowsIn(schema));
                 reach = new HashSet<>(reach);
                 reach.addAll(next.reach());
             }

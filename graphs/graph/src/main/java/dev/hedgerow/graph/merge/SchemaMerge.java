@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -143,6 +144,7 @@ final class SchemaMerge {
             Schema merged = merge.merged(version);
             checkStored(merged);
             checkDeclarations(merged);
+merge.checkInputs(new SchemaHistory(graphContext), merged);
             known.forEach(
                     each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
             before.forEach(
@@ -156,7 +158,19 @@ final class SchemaMerge {
         }
     }
 
-    /** A type as it was first declared: the base of two branches that both added it. */
+    /** Checks that neither side has dropped a property that the other one has converted. */
+private void checkInputs(SchemaHistory history, Schema merged) {
+for (TypeRowCodec rows : new RowMapper(merged).all()) {
+int number = rows.type().number();
+for (Schema side : List.of(ours, theirs)) {
+side.find(number).stream().flatMap(own -> new RowConverter(history, side.version(), own, rows.type()).droppedInputs().stream())
+.filter(input -> base.find(number).flatMap(old -> old.shape().find(input.number())).isPresent())
+.findFirst().ifPresent(input -> { throw new BothChanged(rows.type().name() + "." + input.name()); });
+}
+}
+}
+
+/** A type as it was first declared: the base of two branches that both added it. */
     private static EntityType firstVersion(GraphContext graphContext, int number) {
         return IntStream.iterate(1, version -> version + 1)
                 .mapToObj(version -> graphContext.rows(version).schema().find(number))

@@ -28,6 +28,7 @@ public final class RowConverter {
 
     private final Map<Integer, Source> sources = new LinkedHashMap<>();
     private final Set<Integer> inputs = new HashSet<>();
+private final List<Property> dropped = new ArrayList<>();
 
     /**
      * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
@@ -71,7 +72,10 @@ public final class RowConverter {
         return inputs.contains(property.number());
     }
 
-    /** The row with the input in place of each value that does not convert, for messages. */
+    /** The inputs of conversions that were dropped before the version of the rows. They are null. */
+public List<Property> droppedInputs() { return dropped; }
+
+/** The row with the input in place of each value that does not convert, for messages. */
     public static @Nullable Map<Integer, Object> shown(@Nullable Map<Integer, Object> row) {
         if (row == null) {
             return null;
@@ -111,23 +115,15 @@ public final class RowConverter {
                                 property));
     }
 
-    /** An input that the rows' own branch has dropped is unknown, not null. */
     private Source input(Origin origin, EntityType owner, Property property) {
-        if (origin.type().shape().find(property.number()).isEmpty()
-                && origin.history()
-                        .hadProperty(origin.version(), owner.number(), property.number())) {
-            var failed =
-                    new Failed(
-                            "",
-                            "`%s` is the input of a conversion, but was dropped"
-                                    .formatted(property.name()),
-                            "restore it, or apply one schema to both branches");
-            return _ -> failed;
-        }
-        return source(origin, owner, property);
-    }
+if (origin.type().shape().find(property.number()).isEmpty() && origin.history().hadProperty(origin.version(), owner.number(), property.number())) {
+dropped.add(property);
+return _ -> null;
+}
+return source(origin, owner, property);
+}
 
-    private static Source cast(Source input, Property property) {
+private static Source cast(Source input, Property property) {
         return row -> {
             Object value = input.of(row);
             return value == null || value instanceof Failed

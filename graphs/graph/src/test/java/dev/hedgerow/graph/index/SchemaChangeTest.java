@@ -57,11 +57,7 @@ class SchemaChangeTest {
     }
 
     private static List<String> plan(TestGraph test, String branch, String text) {
-        return switch (test.graph.planSchema(branch, Schemas.parse("wanted", text))) {
-            case SchemaPlan.Ready(_, var steps) ->
-                    steps.stream().map(SchemaStep::toString).toList();
-            case SchemaPlan.Refused(var violations) -> List.of("refused " + violations);
-        };
+        return test.graph.planSchema(branch, Schemas.parse("wanted", text), Long.MAX_VALUE).steps().stream().map(each -> each.step().toString()).toList();
     }
 
     private static List<Node> people(TestGraph test, String branch, String property, Object value) {

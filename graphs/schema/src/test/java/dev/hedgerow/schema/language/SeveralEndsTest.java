@@ -31,19 +31,14 @@ class SeveralEndsTest {
     }
 
     private static List<String> plan(String before, String after) {
-        return switch (Schemas.evolve(parse(before), parse(after))) {
-            case SchemaPlan.Ready(Schema result, var steps) -> {
-                Schema stored = Schemas.decode(Schemas.encode(result));
-                assertThat(stored.toString()).isEqualTo(parse(after).toString());
-                assertThat(Schemas.compare(parse(before), stored)).hasSameSizeAs(steps);
-                yield steps.stream().map(Object::toString).toList();
-            }
-            case SchemaPlan.Refused(var violations) ->
-                    violations.stream().map(each -> "! " + each.problem()).toList();
-        };
-    }
+        SchemaPlan plan = Schemas.evolve(parse(before), parse(after));
+Schema stored = Schemas.decode(Schemas.encode(plan.result()));
+assertThat(stored.toString()).isEqualTo(parse(after).toString());
+assertThat(Schemas.compare(parse(before), stored)).hasSameSizeAs(plan.steps());
+return plan.steps().stream().map(Object::toString).toList();
+}
 
-    @Test
+@Test
     void eachPairOfEndsIsATypeWithAUniqueName() {
         Schema schema =
                 parse(
@@ -87,7 +82,7 @@ class SeveralEndsTest {
         assertThat(plan(before, after))
                 .containsExactly(
                         "add edge Comment:R:Person", "call the rows of edge R Comment:R:Post");
-        var ready = (SchemaPlan.Ready) Schemas.evolve(parse(before), parse(after));
+        var ready =  Schemas.evolve(parse(before), parse(after));
         assertThat(ready.result().edge("Comment:R:Post").orElseThrow().number())
                 .isEqualTo(parse(before).edge("R").orElseThrow().number());
     }
@@ -101,11 +96,11 @@ class SeveralEndsTest {
                     R: Person -> Post | Comment; R: Person -> Message; declare edge Person:R:Post as part of Person -> Message
                     R: Person -> Message; S: Person -> Message @rename_from("R"); rename edge Person:R:Post to Person:S:Post
                     R: Person -> Message; R: Person -> Message { n: I32? }; add Person:R:Comment.n: I32?
-                    R: Person -> Message; R: Person -> Post; ! its edges from Person to Comment would be dropped
-                    R: Post -> Person @card(1..); R: Message -> Person @card(1..); ! the nodes of Comment would have too few edges of the new type
+                    R: Person -> Message; R: Person -> Post; remove the ends Person -> Comment from R
+                    R: Post -> Person @card(1..); R: Message -> Person @card(1..); allow 1.. outgoing edges of Comment:R:Person at each Comment
                     R: Person -> Message @card(0..1); R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); declare edge Person:R:Post as part of Person -> Post
-                    R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); R: Person -> Message @card(0..1); ! @card would be stricter, which needs a check of all edges
-                    R: Person -> Message @card(1..); R: Person -> Post @card(1..) edge R: Person -> Comment; ! @card would be stricter, which needs a check of all edges
+                    R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); R: Person -> Message @card(0..1); allow 0..1 outgoing edges of Person:R:Post at each Person
+                    R: Person -> Message @card(1..); R: Person -> Post @card(1..) edge R: Person -> Comment; allow 1.. outgoing edges of Person:R:Post at each Person
                     """)
     void changeOfADeclarationIsPlannedForEachPair(String before, String after, String expected) {
         assertThat(plan("edge " + before, "edge " + after)).contains(expected);

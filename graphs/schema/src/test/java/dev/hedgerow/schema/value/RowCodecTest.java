@@ -80,7 +80,7 @@ class RowCodecTest {
         Schema requested =
                 Schemas.parse(
                         "b.pg", "node T { a: String b: I32 @default(7) c: I32? @default(8) }");
-        NodeType after = ((SchemaPlan.Ready) Schemas.evolve(before, requested)).result().node(1);
+        NodeType after = Schemas.evolve(before, requested).result().node(1);
         var codec = new RowCodec(after.shape());
         Tuple old = new RowCodec(before.node(1).shape()).encode(Map.of(1, "x"));
         assertThat(codec.decode(old)).isEqualTo(Map.of(1, "x", 2, 7L, 3, 8L));

@@ -216,10 +216,8 @@ class ApplySchemaTest {
     private static void assertDone(Site site, int write) {
         Graph graph = site.graph;
         assertThat(graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(2);
-        assertThat(graph.planSchema(Branch.MAIN, Schemas.parse("wide", WIDE)))
-                .isInstanceOfSatisfying(
-                        SchemaPlan.Ready.class, ready -> assertThat(ready.steps()).isEmpty());
-        assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
+        assertThat(graph.planSchema(Branch.MAIN, Schemas.parse("wide", WIDE), 0).steps()).isEmpty();
+assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
                 .as("killed at %d", write)
                 .filteredOn(commit -> commit.message().equals("schema version 2"))
                 .extracting(Commit::schemaVersion)
@@ -272,12 +270,14 @@ class ApplySchemaTest {
     @Timeout(300)
     void impossibleOperationFailsWithAReasonAndIsNotRetried() {
         try (var site = new Site()) {
-            OperationId id = site.begin("node Person { name: String @key }");
+            OperationId id = site.begin("node Person { name: String @key  age: I32? @range(0..2000) }");
             site.live(id, Integer.MAX_VALUE, false);
 
             Operation ended = new Operations(site.store, environment).require(id);
             assertThat(ended.state()).isEqualTo(State.FAILED);
             assertThat(ended.fault().orElseThrow().code()).isEqualTo(Failure.SCHEMA_INVALID);
+assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p2001]");
+assertThat(site.graph.write(WriteRequest.of(Branch.MAIN, List.of(person(Map.of("name", "old", "age", 3_000))), "ann"))).isInstanceOf(WriteOutcome.Committed.class);
             assertThat(site.graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(1);
         }
     }
