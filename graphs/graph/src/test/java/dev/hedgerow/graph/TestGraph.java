@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.schema.Schemas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -185,7 +186,26 @@ public final class TestGraph implements AutoCloseable {
         }
     }
 
-    /** The complete content of a view as text. */
+    /** Makes a schema pending, or commits it if no rows must be read. */
+SchemaMigrationResult begin(String branch, String schema) {
+return store.transact(tx -> graph.changeSchema(tx, branch, Schemas.parse("s.pg", schema), Optional.empty(), "ann"));
+}
+
+/** Completes a change as its operation does. */
+void complete(String branch, SchemaMigrationResult change, SchemaMigrationResult.Progress progress) {
+try {
+graph.completeSchema(branch, change.version(), "ann", progress);
+} catch (HedgerowException e) {
+graph.abandonSchema(branch, change.version());
+throw e;
+}
+graph.dropIndexEntries(branch, change.dropped());
+graph.fillIndexes(branch, _ -> {});
+}
+
+void migrate(String branch, String schema) { complete(branch, begin(branch, schema), (_, _) -> {}); }
+
+/** The complete content of a view as text. */
     public Map<String, String> state(ViewAddress address) {
         try (GraphView view = graph.view(address)) {
             return state(view);
