@@ -83,6 +83,9 @@ def test_operation_is_awaited(db: hedgerow.Client, shop: Graph) -> None:
     assert db.operation(done.id).refresh().ended
     assert done.id in [each.id for each in db.operations(shop.name)]
     assert shop.apply_schema(shop.schema().text) is None
+    drops = shop.plan_schema("node Extra { name: String @key }")
+    assert {step.category for step in drops.details} == {"additive", "soft drop"}
+    assert any(step.rows > 0 for step in drops.details)
     migration = shop.apply_schema(shop.schema().text + "\nnode Extra { name: String @key }")
     assert migration is not None
     migration.wait()

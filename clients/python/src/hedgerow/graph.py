@@ -26,6 +26,7 @@ from .models import (
     Release,
     Resolution,
     Schema,
+    SchemaPlan,
     Tag,
 )
 from .operation import Operation, await_written, operation_of
@@ -431,6 +432,12 @@ class Graph:
     def warm(self, *, key: str | None = None) -> Operation:
         """Reads the graph into memory, so that the first query does not have to."""
         return operation_of(self._transport, self._post("warm", None, key))
+
+    def plan_schema(self, schema: str | os.PathLike[str], *, at: str = "main") -> SchemaPlan:
+        """The steps that ``apply_schema`` would make, and the rows that prevent them."""
+        body = {**schema_text(schema), "on": at}
+        call = Call("POST", self._path("schema", "plan"), body=body)
+        return build(SchemaPlan, self._transport.json(call))
 
     def apply_schema(
         self, schema: str | os.PathLike[str], *, at: str = "main", key: str | None = None

@@ -27,6 +27,7 @@ import dev.hedgerow.cli.command.ReviewCommands;
 import dev.hedgerow.cli.command.RowCommands;
 import dev.hedgerow.cli.command.SchemaCommands;
 import dev.hedgerow.cli.command.TableCommands;
+import dev.hedgerow.cli.command.TagCommands;
 import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;

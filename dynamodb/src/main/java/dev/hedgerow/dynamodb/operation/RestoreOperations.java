@@ -30,6 +30,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -233,7 +234,7 @@ public final class RestoreOperations {
     /** The table at the requested time. */
     private TableSchema then(Transaction tx, TableSchema table, CommitTimestamp at) {
         try {
-            Reader past = tx.asOf(at);
+            Reader past = tx.asOf(KeyRange.all(TableCatalog.TABLES), at);
             return rows.find(past, table).orElseThrow(ErrorMessage.RESTORE_TIME_INVALID::refusal);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE) {

@@ -29,6 +29,14 @@ final class QueryKeys {
         return KeyRange.below(SPACE, Tuple.of("kept", graph.value()));
     }
 
+    static Key releasePrefix(GraphId graph) {
+        return SPACE.key("release", graph.value());
+    }
+
+    static Key keptPrefix(GraphId graph) {
+        return SPACE.key("kept", graph.value());
+    }
+
     static Key lock(GraphId graph) {
         return SPACE.key("lock", graph.value());
     }

@@ -176,6 +176,12 @@ evolves = random.nextInt(3) > 0;
             var environment = Environment.system();
             var graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
             graph = graphs.create(new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
+store.transact(tx -> {
+                Store.Scope.find(tx, graph.keys())
+                        .orElseThrow()
+                        .retain(tx, Optional.of(Duration.ZERO));
+                return graph;
+            });
             var operations = new Operations(store, environment);
             queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
             commit("main", List.of(), Map.of());

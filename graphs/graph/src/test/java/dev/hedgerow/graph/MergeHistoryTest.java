@@ -191,7 +191,7 @@ class MergeHistoryTest {
         apply(MAIN, "mail: String?", "");
         test.commit(test.person("dan", "mail", "same"), test.person("eve", "mail", "same"));
 
-        assertThatThrownBy(() -> merge("dev", MAIN)).hasMessageContaining("rules of Person.mail");
+        assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "ann")).toString()).contains("Rejected", "Person[eve] and Person[dan] have the same `mail`");
 
         apply("dev", "mail: String?", "");
         merge("dev", MAIN);

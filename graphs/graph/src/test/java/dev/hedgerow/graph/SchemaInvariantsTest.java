@@ -210,7 +210,7 @@ private void merge(String from, String into) {
 if (from.equals(into)) { return; }
 boolean theirs = random.nextBoolean();
 story.add("merge %s into %s, for %s".formatted(from, into, theirs ? "theirs" : "ours"));
-boolean forwards = graph.missingCommits(into, from) == 0;
+boolean forwards = graph.missingCommits(from, into) == 0;
 var request = MergeRequest.of(from, into, "ann").otherwise(theirs ? new MergeRequest.Resolution.Theirs() : new MergeRequest.Resolution.Ours());
 MergePreview preview;
 try {

@@ -14,6 +14,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -214,6 +216,47 @@ void migrate(String branch, String schema) { complete(branch, begin(branch, sche
 
     public Map<String, String> state(String branch) {
         return state(new ViewAddress.Head(branch));
+    }
+
+    /** The lines of a dump of a graph. */
+    byte[] dump(Graph dumped) {
+        var dump = new ByteArrayOutputStream();
+        graphs.dump(
+                dumped,
+                List.of(),
+                line -> {
+                    dump.writeBytes(line);
+                    dump.write('\n');
+                });
+        return dump.toByteArray();
+    }
+
+    Graph loadDump(String name, byte[] dump) {
+        return publish(name, graphs.stageDump(new ByteArrayInputStream(dump), List.of()));
+    }
+
+    Graph fork(String name, ViewAddress at) {
+        return publish(name, graphs.stageFork(graph, at, _ -> {}));
+    }
+
+    private Graph publish(String name, Graphs.Staged staged) {
+        try (staged) {
+            return graphs.open(
+                    store.transact(tx -> graphs.publish(tx, staged, "default", name, "ann")));
+        }
+    }
+
+    void tag(String name, ViewAddress at) {
+        store.transact(tx -> {
+            graph.createTag(tx, CreateBranch.of(name, "ann").from(at), "", Branch.Quota.NONE);
+            return name;
+        });
+    }
+
+    static Map<String, String> state(Graph of, ViewAddress address) {
+        try (GraphView view = of.view(address)) {
+            return state(view);
+        }
     }
 
     public static Map<String, String> state(GraphView view) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -87,7 +88,12 @@ final class SchemaEdit {
                 change.apply(type, shape.properties()), key, constraints, shape.next());
     }
 
-    /** The same property, which can be null. */
+    /** The same property with another type. */
+static Property typed(Property property, ValueType type) {
+return new Property(property.number(), property.name(), type, property.nullable(), property.defaultValue(), property.filler(), property.annotations());
+}
+
+/** The same property, which can be null. */
     static Property nullable(Property property) {
         return nullable(property, property.number());
     }

@@ -1,5 +1,11 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.MergePolicy;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.imports.column.ValueFormat;
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
@@ -15,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Extends the schema of a graph for newer files: new tables become types, new columns become
- * properties, and a column with its first null makes its property nullable.
+ * properties, a column with its first null makes its property nullable, and a type that earlier
+ * files suggested gets wider if newer values need that.
  */
 final class SchemaExtension {
     private static final String FILE = "proposal";
@@ -65,7 +72,7 @@ final class SchemaExtension {
         return SchemaText.of(Drafts.of(unknown, known), taken);
     }
 
-    private static List<Property> changed(
+    private List<Property> changed(
             List<TableLayout> layouts, EntityType type, List<Property> properties) {
         Optional<TableLayout> layout =
                 layouts.stream().filter(each -> each.type().equals(type)).findFirst();
@@ -80,7 +87,8 @@ final class SchemaExtension {
                             && layout.get().table().hasNulls(column)
                             && property.isRequired()
                             && !type.key().contains(property);
-            changed.add(opens ? SchemaEdit.nullable(property) : property);
+            Property wide = column == null || !isGuessed(type, property) ? property : wider(property.type(), column, type.key().contains(property)).map(each -> SchemaEdit.typed(property, each)).orElse(property);
+changed.add(opens ? SchemaEdit.nullable(wide) : wide);
         }
         Map<String, String> names = ColumnNames.properties(layout.get().table());
         int number = type.shape().next().property();
@@ -93,7 +101,33 @@ final class SchemaExtension {
         return changed;
     }
 
-    /** A nullable property for the values of a column. */
+    /** Whether the property is as an import proposes one. What somebody has declared stays. */
+private boolean isGuessed(EntityType type, Property property) {
+boolean isShared = switch (type) {
+case NodeType node -> !node.interfaces().isEmpty();
+case EdgeType edge -> schema.pairs(edge).size() > 1;
+};
+return !isShared && ColumnNames.fileOf(type.description()).isPresent() && property.defaultValue().isEmpty() && property.convertedBy().isEmpty() && property.merge() == MergePolicy.MANUAL
+&& type.constraints().stream().noneMatch(each -> each instanceof Constraint.Range range && range.property() == property.number());
+}
+
+/**
+ * The type that a first import would have chosen for the old and the new values. Integers become
+ * text because they can be codes. Text among amounts or dates is a mistake, which the load names.
+ */
+private static Optional<ValueType> wider(ValueType type, ColumnProfile column, boolean isKey) {
+if (column.doubt().isPresent()) { return Optional.empty(); }
+return column.apparentFormat().map(format -> switch (type) {
+case ValueType.Scalar.I64 -> format == ValueFormat.TEXT || (isKey && format != ValueFormat.INTEGER) ? ValueType.Scalar.STRING
+: format == ValueFormat.REAL ? ValueType.Scalar.F64 : column.type().startsWith("Decimal") ? property("p", column, 0).type() : type;
+case ValueType.Scalar.BOOL -> format == ValueFormat.TEXT ? ValueType.Scalar.STRING : type;
+case ValueType.Scalar.DATE -> format == ValueFormat.DATE_TIME ? ValueType.Scalar.DATE_TIME : type;
+case ValueType.Decimal decimal -> column.widened(decimal).orElse(decimal);
+default -> type;
+});
+}
+
+/** A nullable property for the values of a column. */
     private static Property property(String name, ColumnProfile column, int number) {
         String text = "node T { %s }".formatted(SchemaText.property(name, column, true));
         Property parsed = Schemas.parse(FILE, text).node("T").orElseThrow().properties().getFirst();

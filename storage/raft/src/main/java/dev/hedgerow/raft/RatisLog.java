@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.rpc.PeerRpcType;
+import dev.hedgerow.raft.rpc.SegmentRoll;
 import dev.hedgerow.raft.transport.TlsTransport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +22,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -395,6 +398,20 @@ public final class RatisLog implements ReplicatedLog {
             voters.add(nodes(previous));
         }
         return new Membership(options.self(), term, leader, voters);
+    }
+
+    @Override
+    public Set<InstanceId> replicas() {
+        Set<InstanceId> all = ReplicatedLog.super.replicas();
+        all.addAll(nodes(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
+        return all;
+    }
+
+    @Override
+    public BooleanSupplier roll() {
+        RaftLog log = division().getRaftLog();
+        long last = SegmentRoll.roll(log);
+        return () -> Objects.requireNonNull(machine).dropUpTo(last, log);
     }
 
     private static InstanceId node(RaftPeerId peer) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import java.util.Optional;
 
 /**
  * An atomic ingestion of any number of rows: they become visible together, at the timestamp of one
@@ -41,6 +42,16 @@ public interface BulkLoad extends AutoCloseable {
 
     /** Deletes the key at the load's timestamp. */
     void delete(Key key);
+
+    /**
+     * Imports a version from another range or store. Once the load is published, readers see it
+     * from its own timestamp on. That changes the past of the key, so it must never have been read
+     * or written.
+     *
+     * @param at before {@link #begun}
+     * @param value empty for a deletion
+     */
+    void putVersion(Key key, CommitTimestamp at, Optional<byte[]> value);
 
     /** The number of rows that were written so far. */
     long rows();

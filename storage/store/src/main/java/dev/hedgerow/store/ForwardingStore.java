@@ -47,8 +47,8 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
-        return store.snapshot(at);
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
+        return store.snapshot(keys, at);
     }
 
     @Override
@@ -94,6 +94,11 @@ public abstract class ForwardingStore implements Store {
     @Override
     public long bytes() {
         return store.bytes();
+    }
+
+    @Override
+    public Versions versions() {
+        return store.versions();
     }
 
     @Override

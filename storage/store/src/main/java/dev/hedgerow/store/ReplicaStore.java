@@ -27,11 +27,14 @@ import dev.hedgerow.store.load.BulkLoadCleaner;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.load.RowSorter;
 import dev.hedgerow.store.log.LocalLog;
+import dev.hedgerow.store.purge.Members;
+import dev.hedgerow.store.purge.StoredVersions;
 import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
 import dev.hedgerow.store.version.PinnedTimestamps;
+import dev.hedgerow.store.version.RangeAt;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +65,7 @@ final class ReplicaStore implements Store {
     private final TransactionRunner transactionRunner;
     private final BulkLoadCleaner bulkLoadCleaner;
     private final GarbageCollector garbageCollector;
+    private final StoredVersions versions;
     private volatile boolean isClosed;
 
     private ReplicaStore(State state, TransactionCoordinator coordinator, PinnedTimestamps open) {
@@ -89,6 +93,11 @@ final class ReplicaStore implements Store {
                                         load -> !load.begun().isAfter(opened));
         var parts = new GarbageCollector.Parts(storage, replica, cleaner);
         garbageCollector = new GarbageCollector(parts, retention, environment, options);
+        Members members =
+                coordinator instanceof ClusterCoordinator cluster
+                        ? cluster.members()
+                        : Members.alone();
+        versions = new StoredVersions(this, parts, garbageCollector, members, environment);
         garbageCollector.start();
     }
 
@@ -224,7 +233,7 @@ final class ReplicaStore implements Store {
     }
 
     @Override
-    public Snapshot snapshot(CommitTimestamp at) {
+    public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(replica.state().group(RaftGroups.SYSTEM).closed())) {
             // another node may have committed it
             coordinator.read(environment.clock().deadline(READ_MAX)).close();
@@ -232,7 +241,7 @@ final class ReplicaStore implements Store {
         if (at.isAfter(lastCommitted())) {
             throw inFuture(at);
         }
-        return new OpenSnapshot(replica.readers().at(at));
+        return new OpenSnapshot(replica.readers().at(new RangeAt(keys, at)));
     }
 
     private HedgerowException inFuture(CommitTimestamp at) {
@@ -320,6 +329,11 @@ final class ReplicaStore implements Store {
     @Override
     public long bytes() {
         return storage.bytes();
+    }
+
+    @Override
+    public Versions versions() {
+        return versions;
     }
 
     @Override

@@ -217,8 +217,9 @@ public final class Merger {
             }
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
             CommitTimestamp at = ResolvedView.resolve(tx, context, address).at();
-            Reader then = tx.asOf(at);
-            var rows = BranchOverlay.of(context.id(), now, then, tx::asOf);
+            Reader then = tx.asOf(context.keys(), at);
+            var rows =
+                    BranchOverlay.of(context.id(), now, then, BranchOverlay.past(context.id(), tx));
             return new Target(rows.recordOf(context.id(), now), rows, at);
         }
     }
@@ -248,7 +249,12 @@ private final MergeSides sides;
                     MergeSource.of(
                             graphContext,
                             request,
-                            new MergeSource.Target(into, ours, tx, tx.asOf(tx.stamp()), tx::asOf));
+                            new MergeSource.Target(
+                                    into,
+                                    ours,
+                                    tx,
+                                    tx.asOf(graphContext.keys(), tx.stamp()),
+                                    BranchOverlay.past(graphContext.id(), tx)));
             var schemas = new MergeSchemas(graphContext, into, ours, source.theirs(), source.schema().rows());
 sides = new MergeSides(source.base(), ours, source.theirs(), schemas);
 rowMapper = sides.rows();

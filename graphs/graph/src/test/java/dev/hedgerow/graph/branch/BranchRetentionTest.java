@@ -29,9 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A store without retention, and branches that need old versions. */
+/** A graph without retention, and branches that need old versions. */
 final class BranchRetentionTest {
     private static final SourceLocation PLACE = new SourceLocation("test", 1);
     private static final StoreOptions FORGETFUL = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
@@ -44,6 +45,14 @@ final class BranchRetentionTest {
             graphs.create(
                     new CreateGraph(
                             "t", "g", "node P { name: String @key age: I64? }", "g.pg", "ann"));
+
+    @BeforeEach
+    void keepNoHistory() {
+        store.transact(tx -> {
+            Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
+            return graph;
+        });
+    }
 
     @AfterEach
     void close() {
@@ -70,7 +79,7 @@ final class BranchRetentionTest {
     }
 
     private void assertGone(CommitTimestamp at) {
-        assertThatThrownBy(() -> store.snapshot(at).close())
+        assertThatThrownBy(() -> store.snapshot(graph.keys(), at).close())
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.HISTORY_GONE));

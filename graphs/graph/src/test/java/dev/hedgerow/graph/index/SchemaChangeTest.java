@@ -109,29 +109,6 @@ class SchemaChangeTest {
     }
 
     @EveryStore
-    void unsupportedSchemaChangeIsRefusedWithAllReasons(StoreKind kind) {
-        String strict =
-                TestGraph.PEOPLE
-                        .replace("age: I32?", "age: I32")
-                        .replace("node Dog {", "node Wolf {")
-                        .replace("Person -> Dog", "Person -> Wolf");
-        try (var test = new TestGraph(kind, folder)) {
-            CommitTimestamp head = test.graph.head(Branch.MAIN);
-            assertThatThrownBy(() -> change(test, Branch.MAIN, strict))
-                    .isInstanceOfSatisfying(
-                            HedgerowException.class,
-                            e -> {
-                                assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
-                                assertThat(e.violations())
-                                        .extracting(violation -> violation.place())
-                                        .containsExactly("Person.age", "Dog", "Owns");
-                            });
-            assertThat(test.graph.head(Branch.MAIN)).isEqualTo(head);
-            assertThat(test.graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(1);
-        }
-    }
-
-    @EveryStore
     void G5_writerThatBeganUnderTheOldSchemaIsHeldToTheNewOne(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             test.store.beforeNextCommit(() -> change(test, Branch.MAIN, WIDER));

@@ -58,7 +58,7 @@ class RowCodecTest {
     }
 
     @Test
-    void numbersOfOtherVersionsSurvive() {
+    void valuesOfOtherVersionsDoNotSurviveAWrite() {
         var rich = new RowCodec(ALL.node(1).shape());
         var values = new RandomValues(5);
         Map<Integer, @Nullable Object> row = new LinkedHashMap<>();
@@ -66,13 +66,10 @@ class RowCodecTest {
         var poor =
                 new RowCodec(
                         Schemas.parse("poor.pg", "node T { a: String? b: Bool? }").node(1).shape());
-        Map<Integer, @Nullable Object> through = new LinkedHashMap<>(poor.decode(rich.encode(row)));
-        through.put(2, null);
-        row.remove(2);
-        Tuple again = poor.encode(through);
-        assertThat(again).isEqualTo(rich.encode(row));
-        assertThat(rich.decode(again)).isEqualTo(row);
-    }
+        Map<Integer, Object> read = poor.decode(rich.encode(row));
+assertThat(read).containsOnlyKeys(1, 2);
+assertThat(rich.decode(poor.encode(read))).isEqualTo(read);
+}
 
     @Test
     void rowsFromBeforeAPropertyHaveItsFillerUnlessTheySayNull() {

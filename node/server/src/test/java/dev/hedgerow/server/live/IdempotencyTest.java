@@ -79,6 +79,7 @@ class IdempotencyTest {
                 Map.of("from", "old"));
         reviews(writes, graph, towns);
         restore(writes, graph, towns);
+        history(writes, graph, towns);
         schema(writes, graph, towns);
         put(
                 writes,
@@ -227,6 +228,30 @@ class IdempotencyTest {
         var merge = server.post(towns + "/reviews/" + id + "/merge", Map.of());
         assertThat(merge.status()).as(merge.body()).isEqualTo(200);
         return id;
+    }
+
+    private void history(Map<String, Write> writes, String graph, String towns) {
+        put(writes, graph + "/tags", towns + "/tags", Map.of("name", "v1"), Map.of("name", "v2"));
+        server.post(towns + "/tags", Map.of("name", "v0"));
+        writes.put(
+                "DELETE /v1/graphs/{graph}/tags/{tag}",
+                new Write(towns + "/tags/v0", null, towns + "/tags/v1", null));
+        server.towns("picked");
+        String picked = "/v1/graphs/picked";
+        var one = Map.of("commit", server.post(picked + "/mutate", ops("T")).text("commit"));
+        var other = Map.of("commit", server.post(picked + "/mutate", ops("U")).text("commit"));
+        put(writes, graph + "/revert", picked + "/revert", one, other);
+        put(writes, graph + "/cherry-pick", picked + "/cherry-pick", one, other);
+        put(
+                writes,
+                graph + "/fork",
+                picked + "/fork",
+                Map.of("name", "forked"),
+                Map.of("name", "other"));
+        String dump = server.get(picked + "/dump").body();
+        writes.put(
+                "PUT /v1/graphs/{graph}/dump",
+                new Write("/v1/graphs/loaded/dump", dump, "/v1/graphs/other/dump", dump));
     }
 
     private void restore(Map<String, Write> writes, String graph, String towns) {

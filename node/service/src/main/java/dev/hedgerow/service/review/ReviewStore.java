@@ -1,6 +1,7 @@
 package dev.hedgerow.service.review;
 
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
 public final class ReviewStore {
@@ -246,6 +248,25 @@ public final class ReviewStore {
         for (String kind : List.of("review", "open-review", "review-decision")) {
             tx.deleteRange(KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())));
         }
+    }
+
+    /** The reviews of a graph and their decisions, for its dump. */
+    public static List<Graphs.Attachment> attachments() {
+        return List.of(
+                attachment("review", ReviewStore::decode),
+                attachment("open-review", row -> row.tuple().string(0)),
+                attachment(
+                        "review-decision",
+                        row -> DecisionCodec.decode(row.key().tuple().string(3), row.tuple())));
+    }
+
+    private static Graphs.Attachment attachment(String kind, Function<Reader.Entry, ?> decoder) {
+        return new Graphs.Attachment(
+                kind,
+                graph -> SERVICE.key(kind, graph.value()),
+                row -> {
+                    var _ = decoder.apply(row);
+                });
     }
 
     private static Key key(GraphId graph, String id) {

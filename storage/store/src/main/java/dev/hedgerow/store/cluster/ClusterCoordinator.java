@@ -6,6 +6,7 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
@@ -19,6 +20,7 @@ import dev.hedgerow.store.group.IntentRecovery;
 import dev.hedgerow.store.group.TwoPhaseCommit;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.EntryLog.Versioned;
+import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.ReplicaState;
 import dev.hedgerow.store.version.VersionedReader;
@@ -83,6 +85,10 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     /** The first configuration for a new group. */
     public byte[] configuration() {
         return groups.configuration();
+    }
+
+    public Members members() {
+        return new ClusterMembers(groups, clients, replica, environment.clock());
     }
 
     /** See {@link Store#catchUp}. */
@@ -155,6 +161,19 @@ public final class ClusterCoordinator implements TransactionCoordinator {
 
     @Override
     public VersionedReader read(Deadline deadline) {
+        while (true) {
+            try {
+                return readOnce(deadline);
+            } catch (HedgerowException e) {
+                // the horizon of a scope can pass a timestamp before its reader has pinned it
+                if (e.failure() != Failure.HISTORY_GONE || deadline.passed(environment.clock())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private VersionedReader readOnce(Deadline deadline) {
         // the leader sends no request, so its reads need not wait for each other
         Optional<CommitTimestamp> here = system.leadership().flatMap(Leadership::stamp);
         if (here.isPresent()) {

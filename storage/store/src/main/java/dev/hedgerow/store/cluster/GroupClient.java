@@ -3,6 +3,7 @@ package dev.hedgerow.store.cluster;
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -239,5 +240,9 @@ public final class GroupClient {
 
     void close() {
         state.close();
+    }
+
+    ReplicatedLog log() {
+        return group.log();
     }
 }

@@ -11,6 +11,7 @@ import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.log.TransactionId;
 import dev.hedgerow.store.replica.Replica;
+import dev.hedgerow.store.version.VersionEdit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,6 +167,7 @@ public final class EntryBuilder {
         return switch (change) {
             case Change.Put(byte[] value) -> StorageFormat.value(value);
             case Change.Delete _ -> StorageFormat.DELETED;
+            case Change.Edit(List<byte[]> edits) -> VersionEdit.stored(edits);
             case Change.PutStamped(byte[] value, int[] offsets) ->
                     StorageFormat.value(filled(value, offsets, commitTimestamp));
             case Change.InPlace(var counter, long operand, _) ->
@@ -185,7 +187,7 @@ public final class EntryBuilder {
     private @Nullable Long current(Key key) {
         for (; indexed < writes.size(); indexed++) {
             Versioned write = writes.get(indexed);
-            if (!StorageFormat.isLoaded(write.value())) {
+            if (!StorageFormat.isLoaded(write.value()) && !StorageFormat.isEdit(write.value())) {
                 written.put(write.key(), write.value());
             }
         }

@@ -12,6 +12,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions.Token;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.version.ProtectedTimestamps;
+import dev.hedgerow.store.version.Scopes;
 import java.time.Duration;
 
 /**
@@ -60,6 +61,7 @@ public final class RetentionTracker implements Retention {
 
     @Override
     public CommitTimestamp advance() {
+        Scopes.advance(store, KeyRange.ALL);
         return versions.isDue(age()) ? store.transact(this::advance) : store.oldestReadable();
     }
 

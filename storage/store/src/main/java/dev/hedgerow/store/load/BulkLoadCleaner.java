@@ -88,8 +88,8 @@ public final class BulkLoadCleaner {
                     break;
                 }
                 boolean ours =
-                        StorageFormat.stamp(here).equals(begun)
-                                && StorageFormat.isLoaded(at.value());
+                        StorageFormat.isLoaded(at.valueHead())
+                                && StorageFormat.load(at).equals(begun);
                 if (ours) {
                     batch.delete(here);
                 }

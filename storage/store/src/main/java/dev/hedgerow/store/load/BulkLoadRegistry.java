@@ -1,7 +1,9 @@
 package dev.hedgerow.store.load;
 
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.log.StorageFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +26,18 @@ public final class BulkLoadRegistry {
     @Nullable
     public CommitTimestamp visibleFrom(CommitTimestamp begun) {
         return published.get(begun);
+    }
+
+    /** The commit that wrote the version at the cursor; null if its load is not published. */
+    @Nullable
+    public CommitTimestamp commit(Storage.Cursor at) {
+        byte kind = at.valueHead();
+        CommitTimestamp own = StorageFormat.stamp(at.key());
+        if (!StorageFormat.isLoaded(kind)) {
+            return own;
+        }
+        CommitTimestamp visible = visibleFrom(StorageFormat.load(at));
+        return visible != null && StorageFormat.isImported(kind) ? own : visible;
     }
 
     /** Whether the load is in progress. Must be called before {@link #visibleFrom}. */

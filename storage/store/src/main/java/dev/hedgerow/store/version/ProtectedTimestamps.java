@@ -9,14 +9,17 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.NavigableSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * Stores which past timestamps can be read: the horizon, and named timestamps before it. The
- * transaction that writes a protection reads the horizon, and the transaction that advances the
- * horizon conflicts with it. So a timestamp is protected in time, or the protection is refused.
+ * Stores which past timestamps can be read: the horizon, and named timestamps of key ranges before
+ * it. The transaction that writes a protection reads the horizon, and the transaction that advances
+ * the horizon conflicts with it. So a timestamp is protected in time, or the protection is refused.
  * Below the horizon the set of readable timestamps only shrinks, so garbage collection needs no
  * lock.
  */
@@ -38,18 +41,19 @@ public final class ProtectedTimestamps {
     }
 
     /** Protects the timestamp under the name, and replaces the previous one. */
-    public static void protect(Transaction tx, Key name, CommitTimestamp at) {
+    public static void protect(Transaction tx, Key name, RangeAt read) {
+        CommitTimestamp at = read.at();
         if (at.isAfter(tx.stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "%s is not in the past and cannot be protected".formatted(at));
         }
-        if (oldest(tx).isAfter(at) && !isProtected(tx, at)) {
+        if (!isReadable(tx, read, () -> oldest(tx))) {
             throw expired(at);
         }
         unprotect(tx, name);
         tx.put(named(name), Tuple.of(at));
-        tx.put(moment(at, name), Tuple.of());
+        tx.put(moment(at, name), Tuple.of(read.keys().from().bytes(), read.keys().to().bytes()));
     }
 
     public static void unprotect(Transaction tx, Key name) {
@@ -71,18 +75,48 @@ public final class ProtectedTimestamps {
         return reader.get(named(name)).map(entry -> entry.tuple().stamp(0));
     }
 
-    static boolean isProtected(Reader reader, CommitTimestamp at) {
-        var range = KeyRange.below(PROTECTIONS, MOMENTS.with(at));
-        return !reader.scan(range, 1, Reader.Direction.ASCENDING).isEmpty();
+    /**
+     * Whether the range is at or after its horizon, or one protection covers it.
+     *
+     * @param outside the horizon of the keys outside of scopes
+     */
+    static boolean isReadable(Reader reader, RangeAt read, Supplier<CommitTimestamp> outside) {
+        if (!Scopes.horizon(reader, read.keys(), outside).isAfter(read.at())) {
+            return true;
+        }
+        for (var entry : reader.stream(KeyRange.below(PROTECTIONS, MOMENTS.with(read.at())))) {
+            if (decode(entry).keys().contains(read.keys())) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** All protected timestamps. */
-    public static NavigableSet<CommitTimestamp> moments(Reader reader) {
-        var moments = new TreeSet<CommitTimestamp>();
+    /** All protections. */
+    public static List<RangeAt> all(Reader reader) {
+        var all = new ArrayList<RangeAt>();
+        reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))
+                .forEach(entry -> all.add(decode(entry)));
+        return all;
+    }
+
+    /** The protections of exactly this range, by name. */
+    public static Map<Key, CommitTimestamp> of(Reader reader, KeyRange keys) {
+        var found = new TreeMap<Key, CommitTimestamp>();
         for (var entry : reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))) {
-            moments.add(entry.key().tuple().stamp(1));
+            RangeAt read = decode(entry);
+            if (read.keys().equals(keys)) {
+                found.put(Key.wrap(entry.key().tuple().bytes(2)), read.at());
+            }
         }
-        return moments;
+        return found;
+    }
+
+    private static RangeAt decode(Reader.Entry entry) {
+        Tuple row = entry.tuple();
+        return new RangeAt(
+                new KeyRange(Key.wrap(row.bytes(0)), Key.wrap(row.bytes(1))),
+                entry.key().tuple().stamp(1));
     }
 
     public static HedgerowException expired(CommitTimestamp at) {

@@ -37,6 +37,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final BulkLoadRegistry bulkLoadRegistry;
     private final @Nullable TombstoneRangeCache tombstoneRanges;
     private final CommitTimestamp commitTimestamp;
+    private final KeyRange keys;
     private final Runnable release;
     private final GroupBarrier barrier;
     private Storage.@Nullable Cursor cursor;
@@ -52,7 +53,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
             Source source,
             BulkLoadRegistry bulkLoadRegistry,
             @Nullable TombstoneRangeCache tombstoneRanges,
-            CommitTimestamp commitTimestamp,
+            RangeAt read,
             Runnable release) {
         this.storage = source.storage();
         this.cursors = source.cursors();
@@ -60,7 +61,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
         this.allowance = source.allowance();
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.tombstoneRanges = tombstoneRanges;
-        this.commitTimestamp = commitTimestamp;
+        this.commitTimestamp = read.at();
+        this.keys = read.keys();
         this.release = release;
         this.barrier = source.barrier();
     }
@@ -110,6 +112,18 @@ public final class VersionedReader implements Reader, AutoCloseable {
         cursorVersion = version;
     }
 
+    private int await(KeyRange range) {
+        if (!keys.contains(range) && !range.isEmpty()) {
+            throw outside(range);
+        }
+        return barrier.await(range);
+    }
+
+    private IllegalArgumentException outside(Object read) {
+        return new IllegalArgumentException(
+                "%s is outside of the snapshot of %s".formatted(read, keys));
+    }
+
     private boolean isOnEntry(Storage.Cursor at) {
         if (at.valid()) {
             spend(STEP);
@@ -137,6 +151,9 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public Optional<Entry> get(Key key) {
         checkOpen();
+        if (!keys.contains(key)) {
+            throw outside(key);
+        }
         require(barrier.await(key));
         return find(key);
     }
@@ -167,7 +184,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 return Optional.empty();
             }
             byte[] stored = value(at);
-            CommitTimestamp written = written(found, stored);
+            CommitTimestamp written = written(at, stored);
             if (written != null) {
                 return entry(key, written, stored);
             }
@@ -180,12 +197,11 @@ public final class VersionedReader implements Reader, AutoCloseable {
      * The commit that wrote the version; null if the version is not visible at the timestamp of the
      * reader.
      */
-    private @Nullable CommitTimestamp written(byte[] found, byte[] stored) {
-        CommitTimestamp own = StorageFormat.stamp(found);
+    private @Nullable CommitTimestamp written(Storage.Cursor at, byte[] stored) {
         if (!StorageFormat.isLoaded(stored)) {
-            return own;
+            return StorageFormat.stamp(at.key());
         }
-        CommitTimestamp published = bulkLoadRegistry.visibleFrom(own);
+        CommitTimestamp published = bulkLoadRegistry.commit(at);
         return published == null || published.isAfter(commitTimestamp) ? null : published;
     }
 
@@ -199,7 +215,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     public List<Entry> scan(KeyRange range, int limit, Direction direction) {
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         if (limit > 0 && !range.isEmpty()) {
-            require(barrier.await(range));
+            require(await(range));
             try (var tombstoneRun =
                     new TombstoneRunDetector(tombstoneRanges, direction, commitTimestamp)) {
                 switch (direction) {
@@ -218,7 +234,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
         if (range.isEmpty()) {
             return new Slice(List.of(), true);
         }
-        require(barrier.await(range));
+        require(await(range));
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         try (var tombstoneRun =
                 new TombstoneRunDetector(tombstoneRanges, Direction.ASCENDING, commitTimestamp)) {
@@ -229,7 +245,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     @Override
     public EntryBatches blocks(KeyRange range, int bytes) {
         checkOpen();
-        var _ = barrier.await(range);
+        var _ = await(range);
         return new BatchScan(
                 storage.sequentialCursor(), bulkLoadRegistry, commitTimestamp, range, bytes);
     }
@@ -284,7 +300,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private void add(
             Storage.Cursor at, byte[] here, List<Entry> found, TombstoneRunDetector tombstoneRun) {
         byte[] stored = value(at);
-        CommitTimestamp written = written(here, stored);
+        CommitTimestamp written = written(at, stored);
         if (written == null) {
             at.next();
             return;
