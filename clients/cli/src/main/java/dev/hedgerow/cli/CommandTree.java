@@ -1,6 +1,5 @@
 package dev.hedgerow.cli;
 
-import dev.hedgerow.cli.command.TagCommands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.cli.admin.BackupCommands;

@@ -1,6 +1,5 @@
 package dev.hedgerow.columns.read;
 
-import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.graph.EntityKey;

@@ -1,6 +1,5 @@
 package dev.hedgerow.columns.read;
 
-import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.columns.table.Adjacency;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;

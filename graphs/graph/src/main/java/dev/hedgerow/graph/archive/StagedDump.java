@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.archive;
 
-import dev.hedgerow.store.Store.Scope;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graphs.Attachment;
