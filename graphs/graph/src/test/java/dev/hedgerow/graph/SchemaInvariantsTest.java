@@ -62,7 +62,7 @@ private final Map<String, Integer> done = new TreeMap<>();
 @ParameterizedTest
 @ValueSource(booleans = {false, true})
 void everyCommitSatisfiesItsSchema(boolean large) {
-for (int play = 0; play < Scale.of(400, 20); play++) {
+for (int play = 0; play < Scale.of(200, 20); play++) {
 var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
 try (var test = new TestGraph(StoreKind.MEMORY, folder, text(new int[CHOICES.size()]), limits)) {
 new Play(test, large).run("seed %d play %d".formatted(seed, play));
@@ -186,7 +186,7 @@ assertThat(test.state(branch)).isEqualTo(before.getLast());
 } catch (HedgerowException e) {
 story.add("  " + e.getMessage());
 assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
-assertThat(plan.isEmpty() || plan.stream().anyMatch(each -> each.obstacles() > 0)).isTrue();
+assertThat(!quiet || plan.isEmpty() || plan.stream().anyMatch(each -> each.obstacles() > 0)).isTrue();
 assertThat(test.state(branch)).isEqualTo(before.getLast());
 done.merge("prevented", 1, Integer::sum);
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.language.SystemTypes;
@@ -213,6 +214,6 @@ public final class Schema {
 
     /** The same types with the same numbers, as version 1 of another graph. */
     public Schema asFirstVersion() {
-        return new Schema(1, nextNumber(), interfaces(), nodes(), edges());
+        return PartNumbers.asFirstVersion(this);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -406,7 +407,9 @@ public final class MergeUseCases {
                                         "The review %s has no merge that could be undone"
                                                 .formatted(id)));
         Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
-        if (merged.counts().total() == 0) {
+        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
+boolean schemaStays = Schemas.compare(open.schema(previous.schemaVersion()), open.schema(merged.schemaVersion())).stream().allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
+if (merged.counts().total() == 0 && schemaStays) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
@@ -421,15 +424,14 @@ public final class MergeUseCases {
                                 id,
                                 HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES));
         createBranch(principal, graph, branch, merge);
-        CommitTimestamp before = open.log(branch, Optional.of(merge), 1).getFirst().id();
+        CommitTimestamp before = previous.id();
         String title = Review.title("Undo: " + review.title(), branch);
         var restore =
                 new BranchUseCases.Restore(
                         branch, before.toString(), Optional.empty(), title, Optional.empty());
         var _ = branches.restore(principal, graph, restore, _ -> {});
         String message =
-                "Restores the rows that the merge %s of %s changed. The schema stays."
-                        .formatted(merge, review.from());
+                "Restores the rows that the merge %s of %s changed. The schema %s." .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
         var request =
                 new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
         return reviews.open(principal, graph, request, key);
