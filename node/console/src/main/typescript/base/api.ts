@@ -1437,10 +1437,26 @@ export interface SchemaPlan {
     result: number;
     /** The steps of the migration. Empty if nothing changes. */
     steps: string[];
-    /** The reasons why the migration is impossible */
+    /** What the steps do to stored rows. Empty after a request to apply it. */
+    details: SchemaPlanStep[];
+    /** The first rows that prevent each step */
     refusals: Violation[];
     /** Executes the migration, after a request to apply it */
     operation?: Operation;
+}
+
+/** One step of a migration. */
+export interface SchemaPlanStep {
+    /** Its line in `steps` */
+    step: string;
+    /** `checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values. */
+    category: "additive" | "checked" | "converting" | "soft drop";
+    /** The number of rows that it reads, rewrites or hides */
+    rows: number;
+    /** The number of problems that prevent it */
+    obstacles: number;
+    /** False if there were too many rows to search all for obstacles */
+    complete: boolean;
 }
 
 /** The caller and its permissions. */

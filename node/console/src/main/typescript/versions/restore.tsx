@@ -13,6 +13,13 @@ import { isReviewed, propose } from "../reviews/propose";
 
 const SHOWN = 50;
 
+interface Preview {
+    commit: string;
+    counts: Record<string, Counts>;
+    diff: Change[];
+    schema?: string[];
+}
+
 function Restore({
     graph,
     branch,
@@ -34,7 +41,7 @@ function Restore({
     const preview = useQuery({
         queryKey: ["restore", graph, branch, commit.commit],
         queryFn: ({ signal }) =>
-            request<{ commit: string; counts: Record<string, Counts>; diff: Change[] }>("POST", path, {
+            request<Preview>("POST", path, {
                 body: { at: commit.commit, on: branch, preview: true },
                 signal,
             }),
@@ -66,11 +73,12 @@ function Restore({
                 <h2>Restore {branch} as it was after this commit</h2>
                 <p className="muted">Later commits stay in the history. The restore is a commit too.</p>
                 <Loaded of={preview} lines={3}>
-                    {({ counts, diff }) => {
+                    {({ counts, diff, schema: steps }) => {
                         const { inserted, updated, deleted } = totals(counts);
                         const changed = inserted + updated + deleted;
                         return (
                             <>
+                                {steps && <p>The earlier schema returns too: {steps.join("; ")}.</p>}
                                 {schema && (
                                     <ChangeSection
                                         graph={graph}
@@ -95,7 +103,7 @@ function Restore({
                                 />
                                 {error && <Failure error={error} />}
                                 <div className="row">
-                                    <Button primary type="submit" disabled={busy || changed === 0 || !known}>
+                                    <Button primary type="submit" disabled={busy || (!changed && !steps) || !known}>
                                         {known && isReviewed(known)
                                             ? "Open a review"
                                             : `Restore ${plural(changed, "row")}`}

@@ -1,11 +1,8 @@
 package dev.hedgerow.query;
 
-import java.util.Collections;
-import dev.hedgerow.columns.CypherExpressions;
-import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.graph.RestoreRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -20,6 +17,7 @@ import dev.hedgerow.graph.MergeOutcome.UpToDate;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -28,6 +26,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
@@ -37,7 +36,7 @@ import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +48,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +57,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
  * recursive strategy. Between writes and merges, branches are deleted, created again and forked
- * from earlier commits, schemas change in every direction, earlier states are restored, releases are pinned, and the retention passes. The model
- * forgets nothing, so none of this may change the result of a merge.
+ * from earlier commits, schemas change in every direction, earlier states are restored, releases
+ * are pinned, and the retention passes. The model forgets nothing, so none of this may change the
+ * result of a merge.
  */
 class MergeModelTest {
     private static final int ROWS = 5;
@@ -80,8 +79,8 @@ class MergeModelTest {
         var options = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
         int merged = 0;
         int refused = 0;
-var seen = new TreeSet<String>();
-for (int play = 0; play < Scale.of(600, 60); play++) {
+        var seen = new TreeSet<String>();
+        for (int play = 0; play < Scale.of(600, 60); play++) {
             var environment = Environment.system();
             var disk = new MemoryDisk(environment.clock());
             try (Store store = Stores.open(disk.attach(), environment, options)) {
@@ -90,37 +89,50 @@ for (int play = 0; play < Scale.of(600, 60); play++) {
                 run.play();
                 merged += run.merged;
                 refused += run.refused;
-seen.addAll(run.seen);
+                seen.addAll(run.seen);
             }
         }
         assertThat(merged).as("seed %d", seed).isGreaterThan(100);
         assertThat(refused).as("seed %d", seed).isGreaterThan(20);
-assertThat(seen).as("seed %d", seed).contains("checked", "converting", "soft drop", "obstacle", "dropped write", "converted side");
+        assertThat(seen)
+                .as("seed %d", seed)
+                .contains(
+                        "checked",
+                        "converting",
+                        "soft drop",
+                        "obstacle",
+                        "dropped write",
+                        "converted side");
     }
 
     /**
      * A commit of the model.
      *
      * @param rows by key, with their other values by property
-*/
+     */
     private record Version(
             int number,
             CommitTimestamp commit,
             List<Version> parents,
             Map<String, Map<String, Object>> rows,
             ModelSchema schema) {
-/** The rows in another schema; none if that has another key. */
-Map<String, Map<String, Object>> rowsIn(ModelSchema other) {
-var converted = new TreeMap<String, Map<String, Object>>();
-if (other.type() == schema.type()) { rows.forEach((key, row) -> converted.put(key, schema.convert(row, other, this::had))); }
-return converted;
-}
+        /** The rows in another schema; none if that has another key. */
+        Map<String, Map<String, Object>> rowsIn(ModelSchema other) {
+            var converted = new TreeMap<String, Map<String, Object>>();
+            if (other.type() == schema.type()) {
+                rows.forEach(
+                        (key, row) -> converted.put(key, schema.convert(row, other, this::had)));
+            }
+            return converted;
+        }
 
-private boolean had(ModelSchema.Column column) {
-return reach().stream().anyMatch(each -> each.schema().type() == schema.type() && each.schema().has(column));
-}
+        private boolean had(ModelSchema.Column column) {
+            return reach().stream()
+                    .anyMatch(each ->
+                            each.schema().type() == schema.type() && each.schema().has(column));
+        }
 
-Set<Version> reach() {
+        Set<Version> reach() {
             var reach = new HashSet<Version>();
             var open = new ArrayList<>(List.of(this));
             while (!open.isEmpty()) {
@@ -158,8 +170,8 @@ Set<Version> reach() {
 
         private final List<String> story = new ArrayList<>();
         private final Set<String> seen = new HashSet<>();
-private final boolean evolves;
-private int versions;
+        private final boolean evolves;
+        private int versions;
         private int merged;
         private int refused;
 
@@ -172,11 +184,13 @@ private int versions;
             this.store = store;
             this.random = random;
             this.context = context;
-evolves = random.nextInt(3) > 0;
+            evolves = random.nextInt(3) > 0;
             var environment = Environment.system();
             var graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
-            graph = graphs.create(new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
-store.transact(tx -> {
+            graph =
+                    graphs.create(
+                            new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
+            store.transact(tx -> {
                 Store.Scope.find(tx, graph.keys())
                         .orElseThrow()
                         .retain(tx, Optional.of(Duration.ZERO));
@@ -188,10 +202,15 @@ store.transact(tx -> {
         }
 
         private void commit(
-                String branch,
-                List<Version> parents,
-                Map<String, Map<String, Object>> rows) {
-            heads.put(branch, new Version(versions++, graph.head(branch), parents, rows, ModelSchema.of(graph.schema(branch), graph)));
+                String branch, List<Version> parents, Map<String, Map<String, Object>> rows) {
+            heads.put(
+                    branch,
+                    new Version(
+                            versions++,
+                            graph.head(branch),
+                            parents,
+                            rows,
+                            ModelSchema.of(graph.schema(branch), graph)));
         }
 
         void play() {
@@ -202,9 +221,14 @@ store.transact(tx -> {
                     switch (random.nextInt(evolves ? 28 : 24)) {
                         case 0, 1, 2 -> fork("b" + random.nextInt(BRANCHES), branch);
                         case 3, 4 -> delete(branch);
-                        case 5 -> change(branch, head(branch).schema().with(random.nextBoolean() ? "c" : "d"));
-case 24, 25, 26 -> change(branch, head(branch).schema().changed(random));
-case 27 -> restore(branch);
+                        case 5 ->
+                                change(
+                                        branch,
+                                        head(branch)
+                                                .schema()
+                                                .with(random.nextBoolean() ? "c" : "d"));
+                        case 24, 25, 26 -> change(branch, head(branch).schema().changed(random));
+                        case 27 -> restore(branch);
                         case 6 -> release(branch);
                         case 7 -> collect(forgets);
                         case 8, 9, 10, 11, 12, 13, 14, 15 -> merge(one(), branch);
@@ -212,7 +236,7 @@ case 27 -> restore(branch);
                     }
                 }
                 heads.keySet().forEach(this::check);
-heads.keySet().forEach(this::checkHistory);
+                heads.keySet().forEach(this::checkHistory);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(context + "\n" + String.join("\n", story), e);
             }
@@ -270,66 +294,93 @@ heads.keySet().forEach(this::checkHistory);
         }
 
         /** Sometimes the branch is written and forked while its rows are checked or converted. */
-private void change(String branch, ModelSchema wanted) {
-story.add("%s (%d) gets %s".formatted(branch, versions, wanted.text()));
-Schema schema = Schemas.parse("g.pg", wanted.text());
-var plan = graph.planSchema(branch, schema, Long.MAX_VALUE).steps();
-var change = store.transact(tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
-if (!change.changed()) { return; }
-ModelSchema next = ModelSchema.of(graph.schema(change.version()), graph);
-assertThat(plan.stream().allMatch(step -> step.obstacles() == 0)).as("%s", plan).isEqualTo(next.allows(migrated(head(branch), next).values()));
-boolean isPending = graph.schema(branch).version() != change.version();
-var calls = new int[1];
-try {
-graph.completeSchema(branch, change.version(), "ann", (_, _) -> {
-if (isPending && calls[0]++ < 2 && random.nextBoolean()) { interfere(branch, next); }
-});
-} catch (HedgerowException e) {
-assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
-assertThat(next.allows(migrated(head(branch), next).values())).as("%s", e).isFalse();
-graph.abandonSchema(branch, change.version());
-seen.add("obstacle");
-check(branch);
-return;
-}
-graph.dropIndexEntries(branch, change.dropped());
-graph.fillIndexes(branch, _ -> {});
-plan.forEach(step -> seen.add(step.step().category().toString()));
-commit(branch, List.of(head(branch)), migrated(head(branch), next));
-assertThat(next.allows(head(branch).rows().values())).isTrue();
-check(branch);
-}
+        private void change(String branch, ModelSchema wanted) {
+            story.add("%s (%d) gets %s".formatted(branch, versions, wanted.text()));
+            Schema schema = Schemas.parse("g.pg", wanted.text());
+            var plan = graph.planSchema(branch, schema, Long.MAX_VALUE).steps();
+            var change =
+                    store.transact(
+                            tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+            if (!change.changed()) {
+                return;
+            }
+            ModelSchema next = ModelSchema.of(graph.schema(change.version()), graph);
+            assertThat(plan.stream().allMatch(step -> step.obstacles() == 0))
+                    .as("%s", plan)
+                    .isEqualTo(next.allows(migrated(head(branch), next).values()));
+            boolean isPending = graph.schema(branch).version() != change.version();
+            var calls = new int[1];
+            try {
+                graph.completeSchema(
+                        branch,
+                        change.version(),
+                        "ann",
+                        (_, _) -> {
+                            if (isPending && calls[0]++ < 2 && random.nextBoolean()) {
+                                interfere(branch, next);
+                            }
+                        });
+            } catch (HedgerowException e) {
+                assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
+                assertThat(next.allows(migrated(head(branch), next).values()))
+                        .as("%s", e)
+                        .isFalse();
+                graph.abandonSchema(branch, change.version());
+                seen.add("obstacle");
+                check(branch);
+                return;
+            }
+            graph.dropIndexEntries(branch, change.dropped());
+            graph.fillIndexes(branch, _ -> {});
+            plan.forEach(step -> seen.add(step.step().category().toString()));
+            commit(branch, List.of(head(branch)), migrated(head(branch), next));
+            assertThat(next.allows(head(branch).rows().values())).isTrue();
+            check(branch);
+        }
 
-private static Map<String, Map<String, Object>> migrated(Version version, ModelSchema next) {
-return version.rowsIn(new ModelSchema(version.schema().type(), next.textKey(), next.columns()));
-}
+        private static Map<String, Map<String, Object>> migrated(
+                Version version, ModelSchema next) {
+            return version.rowsIn(
+                    new ModelSchema(version.schema().type(), next.textKey(), next.columns()));
+        }
 
-private void interfere(String branch, ModelSchema pending) {
-if (random.nextInt(3) == 0) {
-fork("b" + random.nextInt(BRANCHES), branch);
-} else if (pending.type() == head(branch).schema().type()) {
-write(branch, Optional.of(pending));
-}
-}
+        private void interfere(String branch, ModelSchema pending) {
+            if (random.nextInt(3) == 0) {
+                fork("b" + random.nextInt(BRANCHES), branch);
+            } else if (pending.type() == head(branch).schema().type()) {
+                write(branch, Optional.of(pending));
+            }
+        }
 
-private void restore(String branch) {
-Version head = head(branch);
-Version earlier = head;
-while (random.nextInt(4) > 0 && !earlier.parents().isEmpty()) { earlier = earlier.parents().getFirst(); }
-if (collected) { return; }
-story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
-var request = new RestoreRequest(branch, new ViewAddress.AtCommit(earlier.commit()), Optional.empty(), "", "ann", Optional.empty());
-if (!graph.restore(request, _ -> {}).orThrow().commit().equals(head.commit())) {
-graph.fillIndexes(branch, _ -> {});
-ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
-assertThat(earlier.schema().columns()).allMatch(restored::has);
-commit(branch, List.of(head), earlier.rowsIn(restored));
-}
-assertThat(head(branch).rows()).isEqualTo(earlier.rowsIn(head(branch).schema()));
-check(branch);
-}
+        private void restore(String branch) {
+            Version head = head(branch);
+            Version earlier = head;
+            while (random.nextInt(4) > 0 && !earlier.parents().isEmpty()) {
+                earlier = earlier.parents().getFirst();
+            }
+            if (collected) {
+                return;
+            }
+            story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
+            var request =
+                    new RestoreRequest(
+                            branch,
+                            new ViewAddress.AtCommit(earlier.commit()),
+                            Optional.empty(),
+                            "",
+                            "ann",
+                            Optional.empty());
+            if (!graph.restore(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+                graph.fillIndexes(branch, _ -> {});
+                ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
+                assertThat(earlier.schema().columns()).allMatch(restored::has);
+                commit(branch, List.of(head), earlier.rowsIn(restored));
+            }
+            assertThat(head(branch).rows()).isEqualTo(earlier.rowsIn(head(branch).schema()));
+            check(branch);
+        }
 
-private void release(String branch) {
+        private void release(String branch) {
             List<Version> known = releases.getOrDefault(branch, List.of());
             LockClaim claim =
                     queries.locks().acquire(graph.id(), "test", MaterializationLocks.LEASE);
@@ -354,48 +405,74 @@ private void release(String branch) {
 
         /** Writes with Cypher, which begins at the head and its schema whatever is released. */
         private void write(String branch, Optional<ModelSchema> pending) {
-Version head = head(branch);
-ModelSchema schema = head.schema();
-var rows = new TreeMap<>(head.rows());
-String name = Integer.toString(random.nextInt(ROWS));
-String key = "P[" + name + "]";
-Map<String, Object> before = rows.get(key);
-var after = new TreeMap<String, Object>(before == null ? Map.of() : before);
-String cypher = "MERGE (p:P {name: %s})".formatted(literal(schema.key(name)));
-boolean deletes = before != null && random.nextInt(4) == 0;
-if (deletes) {
-cypher += " DELETE p";
-rows.remove(key);
-} else {
-int chosen = random.nextInt(Math.max(1, schema.columns().size()));
-for (ModelSchema.Column column : schema.columns()) {
-if (schema.columns().indexOf(column) == chosen || (before == null && (column.required() || column.name().equals("c")))) {
-Object value = column.text() && random.nextInt(8) == 0 ? "x" : column.value(random.nextInt(4));
-cypher += " SET p.%s = %s".formatted(column.name(), literal(value));
-after.put(column.name(), value);
-}
-}
-rows.put(key, after);
-}
-story.add("%s (%d): %s".formatted(branch, versions, cypher));
-var author = new WriteAccess.Author("ann", "", Optional.empty());
-try {
-var _ = queries.run(graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
-} catch (HedgerowException e) {
-var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
-assertThat(schema.allows(rows.values()) && pending.stream().allMatch(next -> next.allows(refusedState.rowsIn(next).values()))).as("%s", e).isFalse();
-return;
-}
-assertThat(schema.allows(rows.values())).isTrue();
-if (!rows.equals(head.rows())) {
-commit(branch, List.of(head), rows);
-if (!deletes) { pending.ifPresent(next -> assertThat(next.allows(List.of(schema.convert(after, next, _ -> false)))).isTrue()); }
-}
-}
+            Version head = head(branch);
+            ModelSchema schema = head.schema();
+            var rows = new TreeMap<>(head.rows());
+            String name = Integer.toString(random.nextInt(ROWS));
+            String key = "P[" + name + "]";
+            Map<String, Object> before = rows.get(key);
+            var after = new TreeMap<String, Object>(before == null ? Map.of() : before);
+            String cypher = "MERGE (p:P {name: %s})".formatted(literal(schema.key(name)));
+            boolean deletes = before != null && random.nextInt(4) == 0;
+            if (deletes) {
+                cypher += " DELETE p";
+                rows.remove(key);
+            } else {
+                int chosen = random.nextInt(Math.max(1, schema.columns().size()));
+                for (ModelSchema.Column column : schema.columns()) {
+                    if (schema.columns().indexOf(column) == chosen
+                            || (before == null
+                                    && (column.required() || column.name().equals("c")))) {
+                        Object value =
+                                column.text() && random.nextInt(8) == 0
+                                        ? "x"
+                                        : column.value(random.nextInt(4));
+                        cypher += " SET p.%s = %s".formatted(column.name(), literal(value));
+                        after.put(column.name(), value);
+                    }
+                }
+                rows.put(key, after);
+            }
+            story.add("%s (%d): %s".formatted(branch, versions, cypher));
+            var author = new WriteAccess.Author("ann", "", Optional.empty());
+            try {
+                var _ =
+                        queries.run(
+                                graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
+            } catch (HedgerowException e) {
+                var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
+                assertThat(
+                                schema.allows(rows.values())
+                                        && pending.stream()
+                                                .allMatch(next ->
+                                                        next.allows(
+                                                                refusedState
+                                                                        .rowsIn(next)
+                                                                        .values())))
+                        .as("%s", e)
+                        .isFalse();
+                return;
+            }
+            assertThat(schema.allows(rows.values())).isTrue();
+            if (!rows.equals(head.rows())) {
+                commit(branch, List.of(head), rows);
+                if (!deletes) {
+                    pending.ifPresent(next ->
+                            assertThat(
+                                            next.allows(
+                                                    List.of(
+                                                            schema.convert(
+                                                                    after, next, _ -> false))))
+                                    .isTrue());
+                }
+            }
+        }
 
-private static String literal(Object value) { return value instanceof String ? "'" + value + "'" : value.toString(); }
+        private static String literal(Object value) {
+            return value instanceof String ? "'" + value + "'" : value.toString();
+        }
 
-private static QueryRequest request(String cypher) {
+        private static QueryRequest request(String cypher) {
             return new QueryRequest(
                     cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
         }
@@ -403,132 +480,181 @@ private static QueryRequest request(String cypher) {
         /** The store has the head of the branch, and Cypher reads its release. */
         private void check(String branch) {
             var address = new ViewAddress.Head(branch);
-checkStored(address, head(branch));
-checkRead(address, releases.getOrDefault(branch, List.of(head(branch))).getLast());
-}
+            checkStored(address, head(branch));
+            checkRead(address, releases.getOrDefault(branch, List.of(head(branch))).getLast());
+        }
 
-/** Every readable commit has its own schema and rows, from whichever version it is derived. */
-private void checkHistory(String branch) {
-var commits = new ArrayList<>(List.of(head(branch)));
-while (!commits.getLast().parents().isEmpty()) { commits.add(commits.getLast().parents().getFirst()); }
-Collections.shuffle(commits, random);
-for (Version each : commits) {
-if (!store.oldestReadable().isAfter(each.commit())) {
-var address = new ViewAddress.AtCommit(each.commit());
-checkStored(address, each);
-checkRead(address, each);
-}
-}
-}
+        /**
+         * Every readable commit has its own schema and rows, from whichever version it is derived.
+         */
+        private void checkHistory(String branch) {
+            var commits = new ArrayList<>(List.of(head(branch)));
+            while (!commits.getLast().parents().isEmpty()) {
+                commits.add(commits.getLast().parents().getFirst());
+            }
+            Collections.shuffle(commits, random);
+            for (Version each : commits) {
+                if (!store.oldestReadable().isAfter(each.commit())) {
+                    var address = new ViewAddress.AtCommit(each.commit());
+                    checkStored(address, each);
+                    checkRead(address, each);
+                }
+            }
+        }
 
-private void checkStored(ViewAddress address, Version version) {
-try (GraphView view = graph.view(address)) {
-assertThat(ModelSchema.of(view.schema(), graph)).isEqualTo(version.schema());
-NodeType type = view.schema().node("P").orElseThrow();
-var stored = new ArrayList<Object>();
-for (Node node : view.nodes(type)) {
-var values = new HashMap<>(node.properties());
-// through an index, if there is one
-assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
-values.values().removeIf(Objects::isNull);
-stored.add(values);
-}
-assertThat(stored).as("%s", address).isEqualTo(visible(version)).hasSize((int) view.count(type));
-}
-}
+        private void checkStored(ViewAddress address, Version version) {
+            try (GraphView view = graph.view(address)) {
+                assertThat(ModelSchema.of(view.schema(), graph)).isEqualTo(version.schema());
+                NodeType type = view.schema().node("P").orElseThrow();
+                var stored = new ArrayList<Object>();
+                for (Node node : view.nodes(type)) {
+                    var values = new HashMap<>(node.properties());
+                    // through an index, if there is one
+                    assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
+                    values.values().removeIf(Objects::isNull);
+                    stored.add(values);
+                }
+                assertThat(stored)
+                        .as("%s", address)
+                        .isEqualTo(visible(version))
+                        .hasSize((int) view.count(type));
+            }
+        }
 
-private void checkRead(ViewAddress address, Version version) {
-var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
-assertThat(queries.run(graph, address, read).rows()).as("readers of %s", address).<Object>map(row -> row.getFirst()).isEqualTo(visible(version));
-}
+        private void checkRead(ViewAddress address, Version version) {
+            var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
+            assertThat(queries.run(graph, address, read).rows())
+                    .as("readers of %s", address)
+                    .<Object>map(row -> row.getFirst())
+                    .isEqualTo(visible(version));
+        }
 
-private static List<Map<String, Object>> visible(Version version) {
-var rows = new ArrayList<Map<String, Object>>();
-new TreeMap<>(version.rows()).forEach((key, row) -> {
-rows.add(new HashMap<>(row));
-rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
-});
-return rows;
-}
+        private static List<Map<String, Object>> visible(Version version) {
+            var rows = new ArrayList<Map<String, Object>>();
+            new TreeMap<>(version.rows())
+                    .forEach((key, row) -> {
+                        rows.add(new HashMap<>(row));
+                        rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
+                    });
+            return rows;
+        }
 
-private void merge(String from, String into) {
+        private void merge(String from, String into) {
             if (from.equals(into)) {
                 return;
             }
             Version ours = head(into);
             Version theirs = head(from);
             story.add("merge %s into %s (%d)".formatted(from, into, versions));
-MergePreview preview;
-try {
-preview = graph.previewMerge(from, into);
-} catch (HedgerowException e) {
-// a fork from the past can have a base that nothing has protected
-if ((e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier) || (evolves && String.valueOf(e.getMessage()).contains("' both "))) { return; }
-throw e;
-}
-ModelSchema schema = ModelSchema.of(preview.schema(), graph);
-var rows = merged(base(ours.reach(), theirs.reach(), schema), ours.rowsIn(schema), theirs.rowsIn(schema));
-Set<String> lostHere = lost(ours, theirs, schema);
-Set<String> lostThere = lost(theirs, ours, schema);
-var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());
-if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
-if (evolves) { return; }
-// the base of several bases can be gone: then what they dispute is a conflict
-preview.conflicts().forEach(conflict -> dispute(rows, conflict));
-}
-assertThat(found).hasSameElementsAs(Stream.of(conflicts(rows), lostHere, lostThere).flatMap(Set::stream).toList());
-var request = MergeRequest.of(from, into, "ann");
-boolean take = random.nextBoolean();
-if (!found.isEmpty()) {
-refused++;
-assertThat(graph.merge(request)).isInstanceOf(Conflicts.class);
-story.add(found + " settled by " + (take ? "theirs" : "ours"));
-request = request.otherwise(take ? new MergeRequest.Resolution.Theirs() : new MergeRequest.Resolution.Ours());
-settle(rows, (take ? theirs : ours).rowsIn(schema));
-}
-if (!lostHere.isEmpty() || !lostThere.isEmpty()) { seen.add("dropped write"); }
-if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
-merge(request, List.of(ours, theirs), rows);
-} else {
-assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
-}
-check(into);
-}
+            MergePreview preview;
+            try {
+                preview = graph.previewMerge(from, into);
+            } catch (HedgerowException e) {
+                // a fork from the past can have a base that nothing has protected
+                if ((e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier)
+                        || (evolves && String.valueOf(e.getMessage()).contains("' both "))) {
+                    return;
+                }
+                throw e;
+            }
+            ModelSchema schema = ModelSchema.of(preview.schema(), graph);
+            var rows =
+                    merged(
+                            base(ours.reach(), theirs.reach(), schema),
+                            ours.rowsIn(schema),
+                            theirs.rowsIn(schema));
+            Set<String> lostHere = lost(ours, theirs, schema);
+            Set<String> lostThere = lost(theirs, ours, schema);
+            var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());
+            if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
+                if (evolves) {
+                    return;
+                }
+                // the base of several bases can be gone: then what they dispute is a conflict
+                preview.conflicts().forEach(conflict -> dispute(rows, conflict));
+            }
+            assertThat(found)
+                    .hasSameElementsAs(
+                            Stream.of(conflicts(rows), lostHere, lostThere)
+                                    .flatMap(Set::stream)
+                                    .toList());
+            var request = MergeRequest.of(from, into, "ann");
+            boolean take = random.nextBoolean();
+            if (!found.isEmpty()) {
+                refused++;
+                assertThat(graph.merge(request)).isInstanceOf(Conflicts.class);
+                story.add(found + " settled by " + (take ? "theirs" : "ours"));
+                request =
+                        request.otherwise(
+                                take
+                                        ? new MergeRequest.Resolution.Theirs()
+                                        : new MergeRequest.Resolution.Ours());
+                settle(rows, (take ? theirs : ours).rowsIn(schema));
+            }
+            if (!lostHere.isEmpty() || !lostThere.isEmpty()) {
+                seen.add("dropped write");
+            }
+            if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
+                merge(request, List.of(ours, theirs), rows);
+            } else {
+                assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
+            }
+            check(into);
+        }
 
-private void merge(MergeRequest request, List<Version> sides, Map<String, Map<String, Object>> rows) {
-String into = request.into();
-MergeOutcome outcome = graph.merge(request);
-assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
-if (outcome instanceof Merged) {
-merged++;
-graph.fillIndexes(into, _ -> {});
-commit(into, sides, rows);
-for (ModelSchema.Column column : head(into).schema().columns()) {
-if (column.source() != null && !sides.stream().allMatch(side -> side.schema().has(column))) { seen.add("converted side"); }
-}
-if (!evolves) { sides.forEach(side -> assertThat(side.schema().columns()).allMatch(head(into).schema()::has)); }
-}
-assertThat(head(into).rows()).isEqualTo(rows);
-}
+        private void merge(
+                MergeRequest request, List<Version> sides, Map<String, Map<String, Object>> rows) {
+            String into = request.into();
+            MergeOutcome outcome = graph.merge(request);
+            assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
+            if (outcome instanceof Merged) {
+                merged++;
+                graph.fillIndexes(into, _ -> {});
+                commit(into, sides, rows);
+                for (ModelSchema.Column column : head(into).schema().columns()) {
+                    if (column.source() != null
+                            && !sides.stream().allMatch(side -> side.schema().has(column))) {
+                        seen.add("converted side");
+                    }
+                }
+                if (!evolves) {
+                    sides.forEach(side ->
+                            assertThat(side.schema().columns()).allMatch(head(into).schema()::has));
+                }
+            }
+            assertThat(head(into).rows()).isEqualTo(rows);
+        }
 
-/** The conflicts for what a side has written to parts that the merged schema does not have. */
-private static Set<String> lost(Version side, Version other, ModelSchema merged) {
-var lost = new TreeSet<String>();
-var base = base(side.reach(), other.reach(), side.schema());
-if (side.schema().type() != merged.type()) {
-Stream.concat(base.keySet().stream(), side.rows().keySet().stream()).filter(key -> !Objects.equals(base.get(key), side.rows().get(key))).forEach(lost::add);
-return lost;
-}
-for (ModelSchema.Column column : side.schema().columns()) {
-side.rows().forEach((key, row) -> {
-Object before = base.containsKey(key) ? base.get(key).get(column.name()) : column.filler().orElse(null);
-if (!merged.keeps(side.schema(), column) && row.containsKey(column.name()) && !row.get(column.name()).equals(before)) { lost.add(key + "." + column.name()); }
-});
-}
-return lost;
-}
+        /**
+         * The conflicts for what a side has written to parts that the merged schema does not have.
+         */
+        private static Set<String> lost(Version side, Version other, ModelSchema merged) {
+            var lost = new TreeSet<String>();
+            var base = base(side.reach(), other.reach(), side.schema());
+            if (side.schema().type() != merged.type()) {
+                Stream.concat(base.keySet().stream(), side.rows().keySet().stream())
+                        .filter(key -> !Objects.equals(base.get(key), side.rows().get(key)))
+                        .forEach(lost::add);
+                return lost;
+            }
+            for (ModelSchema.Column column : side.schema().columns()) {
+                side.rows()
+                        .forEach((key, row) -> {
+                            Object before =
+                                    base.containsKey(key)
+                                            ? base.get(key).get(column.name())
+                                            : column.filler().orElse(null);
+                            if (!merged.keeps(side.schema(), column)
+                                    && row.containsKey(column.name())
+                                    && !row.get(column.name()).equals(before)) {
+                                lost.add(key + "." + column.name());
+                            }
+                        });
+            }
+            return lost;
+        }
 
-private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
+        private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
             rows.computeIfAbsent(conflict.entity().toString(), _ -> new TreeMap<>())
                     .put(conflict.property().orElse(""), UNSETTLED);
         }
@@ -582,7 +708,8 @@ private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict
         }
 
         /** The best common ancestors, merged with each other. */
-        private static Map<String, Map<String, Object>> base(Set<Version> one, Set<Version> other, ModelSchema schema) {
+        private static Map<String, Map<String, Object>> base(
+                Set<Version> one, Set<Version> other, ModelSchema schema) {
             List<Version> best = best(one, other);
             Map<String, Map<String, Object>> rows = best.getFirst().rowsIn(schema);
             Set<Version> reach = best.getFirst().reach();

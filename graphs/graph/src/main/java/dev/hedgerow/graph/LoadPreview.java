@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.List;
 
@@ -9,9 +10,11 @@ import java.util.List;
  * @param head the newest commit of the branch
  * @param counts what it would change
  * @param changes the first {@link MergePreview#CHANGES_MAX} changes
+ * @param schema what a restore changes in the schema
  */
-public record LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes) {
+public record LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
     public LoadPreview {
-        changes = List.copyOf(changes);
-    }
+        changes = List.copyOf(changes); schema = List.copyOf(schema); }
+
+public LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes) { this(head, counts, changes, List.of()); }
 }

@@ -191,7 +191,8 @@ class MergeHistoryTest {
         apply(MAIN, "mail: String?", "");
         test.commit(test.person("dan", "mail", "same"), test.person("eve", "mail", "same"));
 
-        assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "ann")).toString()).contains("Rejected", "Person[eve] and Person[dan] have the same `mail`");
+        assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "ann")).toString())
+                .contains("Rejected", "Person[eve] and Person[dan] have the same `mail`");
 
         apply("dev", "mail: String?", "");
         merge("dev", MAIN);

@@ -1,157 +1,202 @@
 package dev.hedgerow.graph;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schemas;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.hedgerow.schema.Schemas;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import dev.hedgerow.kernel.Violation;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Drops, checked changes and conversions of one graph, and what merges make of them. */
 class SchemaMigrationTest {
-private static final String MAIN = Branch.MAIN;
-private static final String SCHEMA = """
+    private static final String MAIN = Branch.MAIN;
+    private static final String SCHEMA =
+            """
             node Person { name: String @key  mail: String?  age: String? }
             edge Knows: Person -> Person { since: I32? }
             """;
-private static final String NUMERIC = SCHEMA.replace("age: String?", "age: I32?");
+    private static final String NUMERIC = SCHEMA.replace("age: String?", "age: I32?");
 
-@TempDir private Path folder;
-private TestGraph test;
+    @TempDir private Path folder;
+    private TestGraph test;
 
-@BeforeEach
-void create() {
-test = new TestGraph(StoreKind.MEMORY, folder, SCHEMA);
-test.commit(test.person("ann", "mail", "a", "age", "30"), test.person("bob", "mail", "b", "age", "41"), test.knows("ann", "bob"));
-test.graph.createBranch(CreateBranch.of("dev", "ann"));
-}
+    @BeforeEach
+    void create() {
+        test = new TestGraph(StoreKind.MEMORY, folder, SCHEMA);
+        test.commit(
+                test.person("ann", "mail", "a", "age", "30"),
+                test.person("bob", "mail", "b", "age", "41"),
+                test.knows("ann", "bob"));
+        test.graph.createBranch(CreateBranch.of("dev", "ann"));
+    }
 
-@AfterEach
-void close() { test.close(); }
+    @AfterEach
+    void close() {
+        test.close();
+    }
 
-private List<SchemaMigrationResult.Assessment> plan(String schema, long rowsMax) {
-return test.graph.planSchema(MAIN, Schemas.parse("s.pg", schema), rowsMax).steps();
-}
+    private List<SchemaMigrationResult.Assessment> plan(String schema, long rowsMax) {
+        return test.graph.planSchema(MAIN, Schemas.parse("s.pg", schema), rowsMax).steps();
+    }
 
-private MergeOutcome merge(String from, String into) { return test.graph.merge(MergeRequest.of(from, into, "ann")); }
+    private MergeOutcome merge(String from, String into) {
+        return test.graph.merge(MergeRequest.of(from, into, "ann"));
+    }
 
-@Test
-void droppedValuesStayInEarlierCommitsAndReturnOnlyWithARestore() {
-var before = new ViewAddress.AtCommit(test.graph.head(MAIN));
-Map<String, String> rows = test.state(MAIN);
+    @Test
+    void droppedValuesStayInEarlierCommitsAndReturnOnlyWithARestore() {
+        var before = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        Map<String, String> rows = test.state(MAIN);
 
-test.migrate(MAIN, "node Person { name: String @key  age: String? }");
-test.migrate(MAIN, SCHEMA);
+        test.migrate(MAIN, "node Person { name: String @key  age: String? }");
+        test.migrate(MAIN, SCHEMA);
 
-assertThat(test.state(MAIN)).containsOnlyKeys("Person[ann]", "Person[bob]").containsValue("{age=30, name=ann}");
-assertThat(test.state(before)).isEqualTo(rows);
-assertThat(test.graph.diff(before, ViewAddress.MAIN, Difference.Selection.ALL).counts().total()).isEqualTo(3);
-test.graph.restore(RestoreRequest.of(MAIN, before, "ann"), _ -> {}).orThrow();
-assertThat(test.state(MAIN)).isEqualTo(rows);
-}
+        assertThat(test.state(MAIN))
+                .containsOnlyKeys("Person[ann]", "Person[bob]")
+                .containsValue("{age=30, name=ann}");
+        assertThat(test.state(before)).isEqualTo(rows);
+        assertThat(
+                        test.graph
+                                .diff(before, ViewAddress.MAIN, Difference.Selection.ALL)
+                                .counts()
+                                .total())
+                .isEqualTo(3);
+        test.graph.restore(RestoreRequest.of(MAIN, before, "ann"), _ -> {}).orThrow();
+        assertThat(test.state(MAIN)).isEqualTo(rows);
+    }
 
-@Test
-void planNamesTheRowsThatPreventEachStep() {
-test.commit(test.person("cid", "mail", "a", "age", "old"), test.person("dan"));
-String strict = SCHEMA.replace("age: String?", "age: I32").replace("mail: String?", "mail: String? @unique").replace("-> Person", "-> Person @card(1..)");
-var head = test.graph.head(MAIN);
+    @Test
+    void planNamesTheRowsThatPreventEachStep() {
+        test.commit(test.person("cid", "mail", "a", "age", "old"), test.person("dan"));
+        String strict =
+                SCHEMA.replace("age: String?", "age: I32")
+                        .replace("mail: String?", "mail: String? @unique")
+                        .replace("-> Person", "-> Person @card(1..)");
+        var head = test.graph.head(MAIN);
 
-assertThat(plan(strict.replace("age: I32", "age: String?"), 100)).map(step -> step.rows() + " " + step.first().stream().map(Violation::place).toList())
-.containsExactly("4 [Person[cid]]", "4 [Person[bob], Person[cid], Person[dan]]");
-assertThat(plan(strict, 100).getFirst().first()).map(Violation::place).containsExactly("Person[cid]", "Person[dan]");
-assertThat(plan(strict, 2)).noneMatch(SchemaMigrationResult.Assessment::complete);
-assertThatThrownBy(() -> test.migrate(MAIN, strict)).hasMessageContaining("Person[cid]: age: expected an integer");
-assertThat(test.graph.head(MAIN)).isEqualTo(head);
-test.commit(test.person("eve", "mail", "b"));
-}
+        assertThat(plan(strict.replace("age: I32", "age: String?"), 100))
+                .map(step ->
+                        step.rows() + " " + step.first().stream().map(Violation::place).toList())
+                .containsExactly("4 [Person[cid]]", "4 [Person[bob], Person[cid], Person[dan]]");
+        assertThat(plan(strict, 100).getFirst().first())
+                .map(Violation::place)
+                .containsExactly("Person[cid]", "Person[dan]");
+        assertThat(plan(strict, 2)).noneMatch(SchemaMigrationResult.Assessment::complete);
+        assertThatThrownBy(() -> test.migrate(MAIN, strict))
+                .hasMessageContaining("Person[cid]: age: expected an integer");
+        assertThat(test.graph.head(MAIN)).isEqualTo(head);
+        test.commit(test.person("eve", "mail", "b"));
+    }
 
-@Test
-void conversionKeepsTheVersionsAndTheHistoryOfRows() {
-Node before = test.find("ann").orElseThrow();
+    @Test
+    void conversionKeepsTheVersionsAndTheHistoryOfRows() {
+        Node before = test.find("ann").orElseThrow();
 
-test.migrate(MAIN, NUMERIC);
+        test.migrate(MAIN, NUMERIC);
 
-assertThat(test.property(MAIN, "ann", "age")).isEqualTo(30L);
-assertThat(test.find("ann").orElseThrow().version()).isEqualTo(before.version());
-assertThat(test.graph.history(MAIN, before.entity(), Optional.empty(), 9)).hasSize(1);
-}
+        assertThat(test.property(MAIN, "ann", "age")).isEqualTo(30L);
+        assertThat(test.find("ann").orElseThrow().version()).isEqualTo(before.version());
+        assertThat(test.graph.history(MAIN, before.entity(), Optional.empty(), 9)).hasSize(1);
+    }
 
-@Test
-void writersObeyAPendingSchemaUntilItIsAbandoned() {
-var _ = test.begin(MAIN, NUMERIC);
+    @Test
+    void writersObeyAPendingSchemaUntilItIsAbandoned() {
+        var _ = test.begin(MAIN, NUMERIC);
 
-assertThat(test.write(test.person("cid", "age", "old")).toString()).contains("prevents a running schema change");
-assertThat(plan(SCHEMA, 0)).map(each -> each.step().toString()).containsExactly("abandon the unfinished change to version 2");
-test.migrate(MAIN, SCHEMA);
-test.commit(test.person("cid", "age", "old"));
-assertThatThrownBy(() -> test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {})).hasMessageContaining("abandoned");
-}
+        assertThat(test.write(test.person("cid", "age", "old")).toString())
+                .contains("prevents a running schema change");
+        assertThat(plan(SCHEMA, 0))
+                .map(each -> each.step().toString())
+                .containsExactly("abandon the unfinished change to version 2");
+        test.migrate(MAIN, SCHEMA);
+        test.commit(test.person("cid", "age", "old"));
+        assertThatThrownBy(() -> test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {}))
+                .hasMessageContaining("abandoned");
+    }
 
-@Test
-void committedChangeIsRecognizedAfterLaterOnes() {
-test.migrate(MAIN, NUMERIC);
-test.migrate(MAIN, SCHEMA);
-var head = test.graph.head(MAIN);
+    @Test
+    void committedChangeIsRecognizedAfterLaterOnes() {
+        test.migrate(MAIN, NUMERIC);
+        test.migrate(MAIN, SCHEMA);
+        var head = test.graph.head(MAIN);
 
-test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {});
+        test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {});
 
-assertThat(test.graph.head(MAIN)).isEqualTo(head);
-}
+        assertThat(test.graph.head(MAIN)).isEqualTo(head);
+    }
 
-@Test
-void branchCanCorrectAValueThatTheTargetCouldNotConvert() {
-test.commit(test.person("cid", "age", "old"));
-assertThat(merge(MAIN, "dev")).isInstanceOf(MergeOutcome.Merged.class);
-test.commitTo("dev", test.person("cid", "age", "90"));
-test.migrate("dev", NUMERIC);
-test.commit(test.person("dan", "age", "young"));
+    @Test
+    void branchCanCorrectAValueThatTheTargetCouldNotConvert() {
+        test.commit(test.person("cid", "age", "old"));
+        assertThat(merge(MAIN, "dev")).isInstanceOf(MergeOutcome.Merged.class);
+        test.commitTo("dev", test.person("cid", "age", "90"));
+        test.migrate("dev", NUMERIC);
+        test.commit(test.person("dan", "age", "young"));
 
-assertThat(merge("dev", MAIN)).isInstanceOfSatisfying(MergeOutcome.Rejected.class, rejected -> assertThat(rejected.violations()).map(Violation::place).containsExactly("Person[dan]"));
-test.commit(test.person("dan", "age", "5"));
-assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
-assertThat(test.property(MAIN, "cid", "age")).isEqualTo(90L);
-assertThat(test.property(MAIN, "dan", "age")).isEqualTo(5L);
-}
+        assertThat(merge("dev", MAIN))
+                .isInstanceOfSatisfying(
+                        MergeOutcome.Rejected.class,
+                        rejected ->
+                                assertThat(rejected.violations())
+                                        .map(Violation::place)
+                                        .containsExactly("Person[dan]"));
+        test.commit(test.person("dan", "age", "5"));
+        assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.property(MAIN, "cid", "age")).isEqualTo(90L);
+        assertThat(test.property(MAIN, "dan", "age")).isEqualTo(5L);
+    }
 
-@Test
-void writeToADroppedPartIsAConflictInBothDirections() {
-test.migrate(MAIN, "node Person { name: String @key  age: String? }");
-test.commitTo("dev", test.person("ann", "mail", "new", "age", "31"), test.knows("bob", "ann"));
+    @Test
+    void writeToADroppedPartIsAConflictInBothDirections() {
+        test.migrate(MAIN, "node Person { name: String @key  age: String? }");
+        test.commitTo(
+                "dev", test.person("ann", "mail", "new", "age", "31"), test.knows("bob", "ann"));
 
-for (MergePreview preview : List.of(test.graph.previewMerge("dev", MAIN), test.graph.previewMerge(MAIN, "dev"))) {
-assertThat(preview.conflicts()).map(MergeConflict::id).containsExactly("Knows[bob]->[ann]", "Person[ann].mail");
-}
-MergeRequest request = MergeRequest.of("dev", MAIN, "ann");
-assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Theirs()))).isInstanceOf(MergeOutcome.Rejected.class);
-assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Ours()))).isInstanceOf(MergeOutcome.Merged.class);
-assertThat(test.state(MAIN)).containsEntry("Person[ann]", "{age=31, name=ann}");
-}
+        for (MergePreview preview :
+                List.of(
+                        test.graph.previewMerge("dev", MAIN),
+                        test.graph.previewMerge(MAIN, "dev"))) {
+            assertThat(preview.conflicts())
+                    .map(MergeConflict::id)
+                    .containsExactly("Knows[bob]->[ann]", "Person[ann].mail");
+        }
+        MergeRequest request = MergeRequest.of("dev", MAIN, "ann");
+        assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Theirs())))
+                .isInstanceOf(MergeOutcome.Rejected.class);
+        assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Ours())))
+                .isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.state(MAIN)).containsEntry("Person[ann]", "{age=31, name=ann}");
+    }
 
-@Test
-void newKeyMovesEdgesAndRefusesDuplicates() {
-String byMail = SCHEMA.replace("String @key  mail: String?", "String  mail: String @key");
-test.commit(test.person("cid", "mail", "a"));
-assertThatThrownBy(() -> test.migrate(MAIN, byMail)).hasMessageContaining("Person[cid]");
-test.commit(test.noPerson("cid"));
+    @Test
+    void newKeyMovesEdgesAndRefusesDuplicates() {
+        String byMail = SCHEMA.replace("String @key  mail: String?", "String  mail: String @key");
+        test.commit(test.person("cid", "mail", "a"));
+        assertThatThrownBy(() -> test.migrate(MAIN, byMail)).hasMessageContaining("Person[cid]");
+        test.commit(test.noPerson("cid"));
 
-test.migrate(MAIN, byMail);
+        test.migrate(MAIN, byMail);
 
-assertThat(test.state(MAIN)).containsOnlyKeys("Person[a]", "Person[b]", "Knows[a]->[b]");
-test.commitTo("dev", test.noPerson("bob"));
-assertThat(test.graph.previewMerge("dev", MAIN).conflicts()).map(MergeConflict::id).contains("Person[bob]");
-}
+        assertThat(test.state(MAIN)).containsOnlyKeys("Person[a]", "Person[b]", "Knows[a]->[b]");
+        test.commitTo("dev", test.noPerson("bob"));
+        assertThat(test.graph.previewMerge("dev", MAIN).conflicts())
+                .map(MergeConflict::id)
+                .contains("Person[bob]");
+    }
 
-@Test
-void nodesCanLoseTheirKeyAndEdgesCanBecomeParallel() {
-test.migrate(MAIN, SCHEMA.replace("@key", "").replace("-> Person", "-> Person @multi"));
-test.commit(test.knows("ann", "bob"));
-assertThat(test.state(MAIN)).hasSize(4).containsKeys("Person[ann]", "Person[bob]");
+    @Test
+    void nodesCanLoseTheirKeyAndEdgesCanBecomeParallel() {
+        test.migrate(MAIN, SCHEMA.replace("@key", "").replace("-> Person", "-> Person @multi"));
+        test.commit(test.knows("ann", "bob"));
+        assertThat(test.state(MAIN)).hasSize(4).containsKeys("Person[ann]", "Person[bob]");
 
-assertThat(plan(SCHEMA, 100)).anyMatch(step -> step.obstacles() == 1);
-}
+        assertThat(plan(SCHEMA, 100)).anyMatch(step -> step.obstacles() == 1);
+    }
 }

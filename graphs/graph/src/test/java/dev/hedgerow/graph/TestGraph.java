@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.schema.Schemas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -14,6 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -189,25 +189,30 @@ public final class TestGraph implements AutoCloseable {
     }
 
     /** Makes a schema pending, or commits it if no rows must be read. */
-SchemaMigrationResult begin(String branch, String schema) {
-return store.transact(tx -> graph.changeSchema(tx, branch, Schemas.parse("s.pg", schema), Optional.empty(), "ann"));
-}
+    SchemaMigrationResult begin(String branch, String schema) {
+        return store.transact(tx ->
+                graph.changeSchema(
+                        tx, branch, Schemas.parse("s.pg", schema), Optional.empty(), "ann"));
+    }
 
-/** Completes a change as its operation does. */
-void complete(String branch, SchemaMigrationResult change, SchemaMigrationResult.Progress progress) {
-try {
-graph.completeSchema(branch, change.version(), "ann", progress);
-} catch (HedgerowException e) {
-graph.abandonSchema(branch, change.version());
-throw e;
-}
-graph.dropIndexEntries(branch, change.dropped());
-graph.fillIndexes(branch, _ -> {});
-}
+    /** Completes a change as its operation does. */
+    void complete(
+            String branch, SchemaMigrationResult change, SchemaMigrationResult.Progress progress) {
+        try {
+            graph.completeSchema(branch, change.version(), "ann", progress);
+        } catch (HedgerowException e) {
+            graph.abandonSchema(branch, change.version());
+            throw e;
+        }
+        graph.dropIndexEntries(branch, change.dropped());
+        graph.fillIndexes(branch, _ -> {});
+    }
 
-void migrate(String branch, String schema) { complete(branch, begin(branch, schema), (_, _) -> {}); }
+    void migrate(String branch, String schema) {
+        complete(branch, begin(branch, schema), (_, _) -> {});
+    }
 
-/** The complete content of a view as text. */
+    /** The complete content of a view as text. */
     public Map<String, String> state(ViewAddress address) {
         try (GraphView view = graph.view(address)) {
             return state(view);

@@ -1,6 +1,5 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -8,6 +7,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +89,18 @@ final class SchemaEdit {
     }
 
     /** The same property with another type. */
-static Property typed(Property property, ValueType type) {
-return new Property(property.number(), property.name(), type, property.nullable(), property.defaultValue(), property.filler(), property.annotations());
-}
+    static Property typed(Property property, ValueType type) {
+        return new Property(
+                property.number(),
+                property.name(),
+                type,
+                property.nullable(),
+                property.defaultValue(),
+                property.filler(),
+                property.annotations());
+    }
 
-/** The same property, which can be null. */
+    /** The same property, which can be null. */
     static Property nullable(Property property) {
         return nullable(property, property.number());
     }

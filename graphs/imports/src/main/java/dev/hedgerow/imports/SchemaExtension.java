@@ -1,16 +1,16 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.MergePolicy;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.imports.column.ValueFormat;
-import dev.hedgerow.schema.ValueType;
-import dev.hedgerow.imports.column.ColumnProfile;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -87,8 +87,13 @@ final class SchemaExtension {
                             && layout.get().table().hasNulls(column)
                             && property.isRequired()
                             && !type.key().contains(property);
-            Property wide = column == null || !isGuessed(type, property) ? property : wider(property.type(), column, type.key().contains(property)).map(each -> SchemaEdit.typed(property, each)).orElse(property);
-changed.add(opens ? SchemaEdit.nullable(wide) : wide);
+            Property wide =
+                    column == null || !isGuessed(type, property)
+                            ? property
+                            : wider(property.type(), column, type.key().contains(property))
+                                    .map(each -> SchemaEdit.typed(property, each))
+                                    .orElse(property);
+            changed.add(opens ? SchemaEdit.nullable(wide) : wide);
         }
         Map<String, String> names = ColumnNames.properties(layout.get().table());
         int number = type.shape().next().property();
@@ -102,32 +107,57 @@ changed.add(opens ? SchemaEdit.nullable(wide) : wide);
     }
 
     /** Whether the property is as an import proposes one. What somebody has declared stays. */
-private boolean isGuessed(EntityType type, Property property) {
-boolean isShared = switch (type) {
-case NodeType node -> !node.interfaces().isEmpty();
-case EdgeType edge -> schema.pairs(edge).size() > 1;
-};
-return !isShared && ColumnNames.fileOf(type.description()).isPresent() && property.defaultValue().isEmpty() && property.convertedBy().isEmpty() && property.merge() == MergePolicy.MANUAL
-&& type.constraints().stream().noneMatch(each -> each instanceof Constraint.Range range && range.property() == property.number());
-}
+    private boolean isGuessed(EntityType type, Property property) {
+        boolean isShared =
+                switch (type) {
+                    case NodeType node -> !node.interfaces().isEmpty();
+                    case EdgeType edge -> schema.pairs(edge).size() > 1;
+                };
+        return !isShared
+                && ColumnNames.fileOf(type.description()).isPresent()
+                && property.defaultValue().isEmpty()
+                && property.convertedBy().isEmpty()
+                && property.merge() == MergePolicy.MANUAL
+                && type.constraints().stream()
+                        .noneMatch(each ->
+                                each instanceof Constraint.Range range
+                                        && range.property() == property.number());
+    }
 
-/**
- * The type that a first import would have chosen for the old and the new values. Integers become
- * text because they can be codes. Text among amounts or dates is a mistake, which the load names.
- */
-private static Optional<ValueType> wider(ValueType type, ColumnProfile column, boolean isKey) {
-if (column.doubt().isPresent()) { return Optional.empty(); }
-return column.apparentFormat().map(format -> switch (type) {
-case ValueType.Scalar.I64 -> format == ValueFormat.TEXT || (isKey && format != ValueFormat.INTEGER) ? ValueType.Scalar.STRING
-: format == ValueFormat.REAL ? ValueType.Scalar.F64 : column.type().startsWith("Decimal") ? property("p", column, 0).type() : type;
-case ValueType.Scalar.BOOL -> format == ValueFormat.TEXT ? ValueType.Scalar.STRING : type;
-case ValueType.Scalar.DATE -> format == ValueFormat.DATE_TIME ? ValueType.Scalar.DATE_TIME : type;
-case ValueType.Decimal decimal -> column.widened(decimal).orElse(decimal);
-default -> type;
-});
-}
+    /**
+     * The type that a first import would have chosen for the old and the new values. Integers
+     * become text because they can be codes. Text among amounts or dates is a mistake, which the
+     * load names.
+     */
+    private static Optional<ValueType> wider(ValueType type, ColumnProfile column, boolean isKey) {
+        if (column.doubt().isPresent()) {
+            return Optional.empty();
+        }
+        return column.apparentFormat()
+                .map(format ->
+                        switch (type) {
+                            case ValueType.Scalar.I64 ->
+                                    format == ValueFormat.TEXT
+                                                    || (isKey && format != ValueFormat.INTEGER)
+                                            ? ValueType.Scalar.STRING
+                                            : format == ValueFormat.REAL
+                                                    ? ValueType.Scalar.F64
+                                                    : column.type().startsWith("Decimal")
+                                                            ? property("p", column, 0).type()
+                                                            : type;
+                            case ValueType.Scalar.BOOL ->
+                                    format == ValueFormat.TEXT ? ValueType.Scalar.STRING : type;
+                            case ValueType.Scalar.DATE ->
+                                    format == ValueFormat.DATE_TIME
+                                            ? ValueType.Scalar.DATE_TIME
+                                            : type;
+                            case ValueType.Decimal decimal ->
+                                    column.widened(decimal).orElse(decimal);
+                            default -> type;
+                        });
+    }
 
-/** A nullable property for the values of a column. */
+    /** A nullable property for the values of a column. */
     private static Property property(String name, ColumnProfile column, int number) {
         String text = "node T { %s }".formatted(SchemaText.property(name, column, true));
         Property parsed = Schemas.parse(FILE, text).node("T").orElseThrow().properties().getFirst();

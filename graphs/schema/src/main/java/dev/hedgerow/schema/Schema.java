@@ -1,8 +1,8 @@
 package dev.hedgerow.schema;
 
-import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.SystemTypes;
 import java.util.ArrayList;
 import java.util.Collections;

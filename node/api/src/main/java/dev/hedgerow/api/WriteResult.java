@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param preview whether this is a preview. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them
  * @param read for a load, the number of rows read, also rows without a change
+ * @param schema for the preview of a restore, what changes in the schema
  */
 public record WriteResult(
         String graph,
@@ -21,7 +22,7 @@ public record WriteResult(
         boolean replayed,
         Optional<Boolean> preview,
         Optional<List<History.Change>> diff,
-        Optional<Long> read) {
+        Optional<Long> read, Optional<List<String>> schema) {
     /** The result of a commit. */
     public static WriteResult committed(
             String graph,
@@ -37,16 +38,15 @@ public record WriteResult(
                 replayed,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
-    }
+                Optional.empty(), Optional.empty()); }
 
     public WriteResult withDiff(List<History.Change> changes) {
         return new WriteResult(
-                graph, branch, commit, counts, replayed, preview, Optional.of(changes), read);
+                graph, branch, commit, counts, replayed, preview, Optional.of(changes), read, schema);
     }
 
     public WriteResult withRead(long rows) {
         return new WriteResult(
-                graph, branch, commit, counts, replayed, preview, diff, Optional.of(rows));
+                graph, branch, commit, counts, replayed, preview, diff, Optional.of(rows), schema);
     }
 }

@@ -1,6 +1,5 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -15,6 +14,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -408,8 +408,13 @@ public final class MergeUseCases {
                                                 .formatted(id)));
         Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
         Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
-boolean schemaStays = Schemas.compare(open.schema(previous.schemaVersion()), open.schema(merged.schemaVersion())).stream().allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
-if (merged.counts().total() == 0 && schemaStays) {
+        boolean schemaStays =
+                Schemas.compare(
+                                open.schema(previous.schemaVersion()),
+                                open.schema(merged.schemaVersion()))
+                        .stream()
+                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
+        if (merged.counts().total() == 0 && schemaStays) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
@@ -431,7 +436,8 @@ if (merged.counts().total() == 0 && schemaStays) {
                         branch, before.toString(), Optional.empty(), title, Optional.empty());
         var _ = branches.restore(principal, graph, restore, _ -> {});
         String message =
-                "Restores the rows that the merge %s of %s changed. The schema %s." .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
+                "Restores the rows that the merge %s of %s changed. The schema %s."
+                        .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
         var request =
                 new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
         return reviews.open(principal, graph, request, key);

@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation;
 
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
@@ -22,7 +23,7 @@ public final class Scenarios {
                     new OperationsScenario(),
                     new FleetScenario(),
                     new QueryScenario(),
-                    new UpdateScenario(),
+                    new UpdateScenario(), new MigrationScenario(),
                     new LeaseScenario(),
                     new ClusterScenario(1),
                     new ClusterScenario(3),

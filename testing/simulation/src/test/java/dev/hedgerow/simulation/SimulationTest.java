@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation;
 
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,7 +124,16 @@ final class SimulationTest {
     }
 
     @Test
-    void everyScenarioIsDeterministic() {
+void schemaChangesLoseNoWriteAndEndAfterCrashes() {
+var workloadStatistics = play(new MigrationScenario(), SEEDS / 3);
+if (workloadStatistics.plays() >= SEEDS / 3) {
+assertThat(workloadStatistics.crashes()).isGreaterThan(workloadStatistics.plays());
+assertThat(workloadStatistics.acknowledged()).as("writes").isGreaterThan(10 * workloadStatistics.plays());
+assertThat(workloadStatistics.replayed()).as("schema changes").isGreaterThan(workloadStatistics.plays());
+}
+}
+
+@Test void everyScenarioIsDeterministic() {
         for (Scenario scenario : Scenarios.ALL) {
             DeterminismCheck.check(Seeds.next(), scenario::play);
         }

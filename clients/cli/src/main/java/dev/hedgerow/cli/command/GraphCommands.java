@@ -146,7 +146,8 @@ public final class GraphCommands {
             description = "Undo changes: reset a branch to an earlier state, as a new commit",
             footer = {
                 "",
-                "The restore is one new commit, so it can be undone in the same way. The schema stays.",
+                "The restore is one new commit, so it can be undone in the same way. A schema that has only",
+"grown stays. After a drop, a conversion or a stricter rule, the earlier schema returns too.",
                 "",
                 "Examples:",
                 "  hedgerow graph restore shop --at '2026-01-31 12:00' --preview",

@@ -51,8 +51,12 @@ final class GraphUpdate {
         String text = Schemas.print(proposal.schema());
         Plan plan = graph.planSchema(request(text, branch));
         if (!plan.refusals().isEmpty()) {
-            throw HedgerowException.refused(Failure.SCHEMA_INVALID, "The rows of %s do not fit the types that the files need; nothing was written".formatted(context.address()), plan.refusals());
-}
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The rows of %s do not fit the types that the files need; nothing was written"
+                            .formatted(context.address()),
+                    plan.refusals());
+        }
         WriteResult preview = preview(proposal, plan, text, folder);
         context.progressBar().close();
         if (!session.json()) {
@@ -176,7 +180,7 @@ final class GraphUpdate {
     /** The schema of the file, which can have changes of the user, or else that of the graph. */
     private Schema schema() throws IOException {
         Optional<Schema> edited = context.editedSchema();
-edited.ifPresent(this::refuseOutdated);
+        edited.ifPresent(this::refuseOutdated);
         return edited.isPresent()
                 ? edited.get()
                 : Schemas.parse(
@@ -184,17 +188,26 @@ edited.ifPresent(this::refuseOutdated);
     }
 
     /** A file from before a schema change would undo that change, so it may only add. */
-private void refuseOutdated(Schema edited) {
-List<Violation> steps = graph.planSchema(request(Schemas.print(edited), branch)).details().stream()
-.filter(step -> !step.category().equals("additive"))
-.map(step -> new Violation(context.schemaFile().toString(), "it would " + step.step(), "if that is meant, use 'hedgerow schema apply'")).toList();
-if (!steps.isEmpty()) {
-throw HedgerowException.refused(Failure.SCHEMA_INVALID,
-"The graph %s cannot get this schema: correct %s, or delete it to use the graph's own".formatted(context.address(), context.schemaFile()), steps);
-}
-}
+    private void refuseOutdated(Schema edited) {
+        List<Violation> steps =
+                graph.planSchema(request(Schemas.print(edited), branch)).details().stream()
+                        .filter(step -> !step.category().equals("additive"))
+                        .map(step ->
+                                new Violation(
+                                        context.schemaFile().toString(),
+                                        "it would " + step.step(),
+                                        "if that is meant, use 'hedgerow schema apply'"))
+                        .toList();
+        if (!steps.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The graph %s cannot get this schema: correct %s, or delete it to use the graph's own"
+                            .formatted(context.address(), context.schemaFile()),
+                    steps);
+        }
+    }
 
-private ChangeSchema request(String text, String on) {
+    private ChangeSchema request(String text, String on) {
         return new ChangeSchema(
                 text,
                 Optional.of(on),

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.merge;
 
-import java.util.Optional;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.branch.ValueOrigins;
@@ -14,15 +13,20 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The inputs of a large merge of a branch or of one commit. */
 final class BranchMergeInputs extends MergeInputs {
     private final MergeSource source;
 
-    BranchMergeInputs(GraphContext graphContext, MergeRequest request) { this(graphContext, request, Optional.empty()); }
+    BranchMergeInputs(GraphContext graphContext, MergeRequest request) {
+        this(graphContext, request, Optional.empty());
+    }
 
-BranchMergeInputs(GraphContext graphContext, MergeRequest request, Optional<CommitTimestamp> at) { super(graphContext, request.into(), at);
+    BranchMergeInputs(
+            GraphContext graphContext, MergeRequest request, Optional<CommitTimestamp> at) {
+        super(graphContext, request.into(), at);
         try {
             source =
                     MergeSource.of(

@@ -232,7 +232,7 @@ public final class Merger {
         private final BranchOverlay ours;
         private final CommitTimestamp oursAt;
         private final MergeSource source;
-private final MergeSides sides;
+        private final MergeSides sides;
         private final RowMapper rowMapper;
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
@@ -255,18 +255,15 @@ private final MergeSides sides;
                                     tx,
                                     tx.asOf(graphContext.keys(), tx.stamp()),
                                     BranchOverlay.past(graphContext.id(), tx)));
-            var schemas = new MergeSchemas(graphContext, into, ours, source.theirs(), source.schema().rows());
-sides = new MergeSides(source.base(), ours, source.theirs(), schemas);
-rowMapper = sides.rows();
+            var schemas =
+                    new MergeSchemas(
+                            graphContext, into, ours, source.theirs(), source.schema().rows());
+            sides = new MergeSides(source.base(), ours, source.theirs(), schemas);
+            rowMapper = sides.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
-            threeWayMerge =
-                    new ThreeWayMerge(
-                            sides.schemas(), request, violations, listing);
-            keptEdges =
-                    new KeptEdges(
-                            sides,
-                            threeWayMerge);
+            threeWayMerge = new ThreeWayMerge(sides.schemas(), request, violations, listing);
+            keptEdges = new KeptEdges(sides, threeWayMerge);
         }
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
@@ -276,14 +273,8 @@ rowMapper = sides.rows();
                 throw new TooLarge();
             }
             long bytesMax = graphContext.loads().transactionBytes();
-            new MergePlan(
-                            sides,
-                            changeSet,
-                            reader,
-                            threeWayMerge,
-                            bytesMax)
-                    .apply(changed);
-sides.findDroppedWrites(threeWayMerge, graphContext.loads());
+            new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax).apply(changed);
+            sides.findDroppedWrites(threeWayMerge, graphContext.loads());
             return changed;
         }
 

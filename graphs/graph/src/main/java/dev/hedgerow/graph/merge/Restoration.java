@@ -66,7 +66,7 @@ public final class Restoration {
                                     new WriteOutcome.Rejected(violations, violations.size())
                                             .orThrow();
                         }
-                        return new LoadPreview(preview.into(), preview.counts(), preview.changes());
+                        return new LoadPreview(preview.into(), preview.counts(), preview.changes(), preview.schemaSteps());
                     });
         }
     }
@@ -199,7 +199,7 @@ public final class Restoration {
                     }
                 }
             }
-            return new LoadPreview(ours.head(), tally.counts(), changes);
+            return new LoadPreview(ours.head(), tally.counts(), changes, schema.steps());
         }
 
         Counts write(MergeRequest request) {

@@ -144,7 +144,7 @@ final class SchemaMerge {
             Schema merged = merge.merged(version);
             checkStored(merged);
             checkDeclarations(merged);
-merge.checkInputs(new SchemaHistory(graphContext), merged);
+            merge.checkInputs(new SchemaHistory(graphContext), merged);
             known.forEach(
                     each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
             before.forEach(
@@ -159,18 +159,27 @@ merge.checkInputs(new SchemaHistory(graphContext), merged);
     }
 
     /** Checks that neither side has dropped a property that the other one has converted. */
-private void checkInputs(SchemaHistory history, Schema merged) {
-for (TypeRowCodec rows : new RowMapper(merged).all()) {
-int number = rows.type().number();
-for (Schema side : List.of(ours, theirs)) {
-side.find(number).stream().flatMap(own -> new RowConverter(history, side.version(), own, rows.type()).droppedInputs().stream())
-.filter(input -> base.find(number).flatMap(old -> old.shape().find(input.number())).isPresent())
-.findFirst().ifPresent(input -> { throw new BothChanged(rows.type().name() + "." + input.name()); });
-}
-}
-}
+    private void checkInputs(SchemaHistory history, Schema merged) {
+        for (TypeRowCodec rows : new RowMapper(merged).all()) {
+            int number = rows.type().number();
+            for (Schema side : List.of(ours, theirs)) {
+                side.find(number).stream()
+                        .flatMap(own ->
+                                new RowConverter(history, side.version(), own, rows.type())
+                                        .droppedInputs().stream())
+                        .filter(input ->
+                                base.find(number)
+                                        .flatMap(old -> old.shape().find(input.number()))
+                                        .isPresent())
+                        .findFirst()
+                        .ifPresent(input -> {
+                            throw new BothChanged(rows.type().name() + "." + input.name());
+                        });
+            }
+        }
+    }
 
-/** A type as it was first declared: the base of two branches that both added it. */
+    /** A type as it was first declared: the base of two branches that both added it. */
     private static EntityType firstVersion(GraphContext graphContext, int number) {
         return IntStream.iterate(1, version -> version + 1)
                 .mapToObj(version -> graphContext.rows(version).schema().find(number))

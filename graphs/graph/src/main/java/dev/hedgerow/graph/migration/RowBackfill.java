@@ -184,10 +184,11 @@ public final class RowBackfill {
                 page.size(), done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
     }
 
-    private static List<Entry> page(
+    private List<Entry> page(
             BranchOverlay stored, EntityType type, Optional<Ref> last, int size) {
         var page = new ArrayList<Entry>(size);
         long bytes = 0;
+long bytesMax = Math.min(PAGE_BYTES, context.loads().partBytes());
         Iterator<Entry> entries =
                 stored.scan(
                                 space ->
@@ -195,7 +196,7 @@ public final class RowBackfill {
                                                 .orElse(space.rows(type)),
                                 size + 1)
                         .iterator();
-        while (page.size() < size && bytes < PAGE_BYTES && entries.hasNext()) {
+        while (page.size() < size && bytes < bytesMax && entries.hasNext()) {
             page.add(entries.next());
             bytes += page.getLast().value().length;
         }

@@ -28,7 +28,7 @@ public final class RowConverter {
 
     private final Map<Integer, Source> sources = new LinkedHashMap<>();
     private final Set<Integer> inputs = new HashSet<>();
-private final List<Property> dropped = new ArrayList<>();
+    private final List<Property> dropped = new ArrayList<>();
 
     /**
      * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
@@ -72,10 +72,14 @@ private final List<Property> dropped = new ArrayList<>();
         return inputs.contains(property.number());
     }
 
-    /** The inputs of conversions that were dropped before the version of the rows. They are null. */
-public List<Property> droppedInputs() { return dropped; }
+    /**
+     * The inputs of conversions that were dropped before the version of the rows. They are null.
+     */
+    public List<Property> droppedInputs() {
+        return dropped;
+    }
 
-/** The row with the input in place of each value that does not convert, for messages. */
+    /** The row with the input in place of each value that does not convert, for messages. */
     public static @Nullable Map<Integer, Object> shown(@Nullable Map<Integer, Object> row) {
         if (row == null) {
             return null;
@@ -116,14 +120,16 @@ public List<Property> droppedInputs() { return dropped; }
     }
 
     private Source input(Origin origin, EntityType owner, Property property) {
-if (origin.type().shape().find(property.number()).isEmpty() && origin.history().hadProperty(origin.version(), owner.number(), property.number())) {
-dropped.add(property);
-return _ -> null;
-}
-return source(origin, owner, property);
-}
+        if (origin.type().shape().find(property.number()).isEmpty()
+                && origin.history()
+                        .hadProperty(origin.version(), owner.number(), property.number())) {
+            dropped.add(property);
+            return _ -> null;
+        }
+        return source(origin, owner, property);
+    }
 
-private static Source cast(Source input, Property property) {
+    private static Source cast(Source input, Property property) {
         return row -> {
             Object value = input.of(row);
             return value == null || value instanceof Failed

@@ -35,7 +35,7 @@ public record GraphContext(
         return branch.pendingVersion() == 0
                 ? rows(branch.schemaVersion())
                 : schemas.pending(this, branch);
-}
+    }
 
     /** The keys of the graph, which are one scope of the store. */
     public KeyRange keys() {

@@ -26,7 +26,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.nio.file.Path;
@@ -57,7 +56,13 @@ class SchemaChangeTest {
     }
 
     private static List<String> plan(TestGraph test, String branch, String text) {
-        return test.graph.planSchema(branch, Schemas.parse("wanted", text), Long.MAX_VALUE).steps().stream().map(each -> each.step().toString()).toList();
+        return test
+                .graph
+                .planSchema(branch, Schemas.parse("wanted", text), Long.MAX_VALUE)
+                .steps()
+                .stream()
+                .map(each -> each.step().toString())
+                .toList();
     }
 
     private static List<Node> people(TestGraph test, String branch, String property, Object value) {

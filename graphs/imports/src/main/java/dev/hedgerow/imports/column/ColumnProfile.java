@@ -353,15 +353,21 @@ public final class ColumnProfile {
         };
     }
 
-    /** The decimal type with the fewest digits that holds these numbers and those of another type. */
-public Optional<ValueType.Decimal> widened(ValueType.Decimal other) {
-Optional<ValueFormat> exact = apparentFormat().map(format -> format == ValueFormat.REAL ? ValueFormat.EXACT : format).filter(format -> format != ValueFormat.TEXT && NUMBERS.contains(format));
-int scale = Math.max(other.scale(), exact.map(scales::get).orElse(0));
-int precision = scale + Math.max(other.precision() - other.scale(), wholeDigits);
-return exact.filter(_ -> precision <= ValueFormat.EXACT_DIGITS).map(_ -> new ValueType.Decimal(precision, scale));
-}
+    /**
+     * The decimal type with the fewest digits that holds these numbers and those of another type.
+     */
+    public Optional<ValueType.Decimal> widened(ValueType.Decimal other) {
+        Optional<ValueFormat> exact =
+                apparentFormat()
+                        .map(format -> format == ValueFormat.REAL ? ValueFormat.EXACT : format)
+                        .filter(format -> format != ValueFormat.TEXT && NUMBERS.contains(format));
+        int scale = Math.max(other.scale(), exact.map(scales::get).orElse(0));
+        int precision = scale + Math.max(other.precision() - other.scale(), wholeDigits);
+        return exact.filter(_ -> precision <= ValueFormat.EXACT_DIGITS)
+                .map(_ -> new ValueType.Decimal(precision, scale));
+    }
 
-private boolean isText() {
+    private boolean isText() {
         return format().filter(ValueFormat.TEXT::equals).isPresent();
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.language;
 
-import java.util.function.Function;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.EdgeType;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Changes the numbers of types, properties and rules in a schema. */
 public final class PartNumbers {
@@ -70,23 +70,46 @@ public final class PartNumbers {
 
     /** See {@link dev.hedgerow.schema.Schemas#restored}. */
     public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
-        return reshaped(earlier, versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
-versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow(), type -> restored(type, current, versions));
-}
+        return reshaped(
+                earlier,
+                versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
+                versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow(),
+                type -> restored(type, current, versions));
+    }
 
-/** See {@link Schema#asFirstVersion}. Conversions name versions of the old graph, so they go. */
-public static Schema asFirstVersion(Schema schema) {
-return reshaped(schema, 1, schema.nextNumber(), type -> new RowDefinition(type.properties(), type.key().stream().map(Property::number).toList(), type.constraints(), type.shape().next()));
-}
+    /**
+     * See {@link Schema#asFirstVersion}. Conversions name versions of the old graph, so they go.
+     */
+    public static Schema asFirstVersion(Schema schema) {
+        return reshaped(
+                schema,
+                1,
+                schema.nextNumber(),
+                type ->
+                        new RowDefinition(
+                                type.properties(),
+                                type.key().stream().map(Property::number).toList(),
+                                type.constraints(),
+                                type.shape().next()));
+    }
 
-private static Schema reshaped(Schema schema, int version, int nextNumber, Function<EntityType, RowDefinition> shape) {
-Map<String, NodeType> nodes = new LinkedHashMap<>();
-schema.nodes().forEach(type -> nodes.put(type.name(), with(type, type.number(), shape.apply(type))));
-return new Schema(version, nextNumber, schema.interfaces(), List.copyOf(nodes.values()),
-schema.edges().stream().map(type -> with(type, type.number(), shape.apply(type), nodes)).toList());
-}
+    private static Schema reshaped(
+            Schema schema, int version, int nextNumber, Function<EntityType, RowDefinition> shape) {
+        Map<String, NodeType> nodes = new LinkedHashMap<>();
+        schema.nodes()
+                .forEach(type ->
+                        nodes.put(type.name(), with(type, type.number(), shape.apply(type))));
+        return new Schema(
+                version,
+                nextNumber,
+                schema.interfaces(),
+                List.copyOf(nodes.values()),
+                schema.edges().stream()
+                        .map(type -> with(type, type.number(), shape.apply(type), nodes))
+                        .toList());
+    }
 
-private static RowDefinition restored(EntityType type, Schema current, List<Schema> versions) {
+    private static RowDefinition restored(EntityType type, Schema current, List<Schema> versions) {
         RowDefinition.NextNumbers next = next(type, versions);
         List<Constraint> maintained =
                 current.find(type.number()).map(EntityType::constraints).orElse(List.of());

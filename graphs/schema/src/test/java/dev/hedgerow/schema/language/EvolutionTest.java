@@ -218,13 +218,14 @@ class EvolutionTest {
     }
 
     @Test
-void firstVersionOfAForkHasNoConversions() {
-Schema converted = ready(parse(PEOPLE), PEOPLE.replace("Date?", "String?")).result();
-assertThat(converted.edge(3).shape().conversions()).isNotEmpty();
-assertThat(converted.asFirstVersion().edge(3).shape().conversions()).isEmpty();
-}
+    void firstVersionOfAForkHasNoConversions() {
+        Schema converted = ready(parse(PEOPLE), PEOPLE.replace("Date?", "String?")).result();
+        assertThat(converted.edge(3).shape().conversions()).isNotEmpty();
+        assertThat(converted.asFirstVersion().edge(3).shape().conversions()).isEmpty();
+    }
 
-@Test void newKeyOfANodeTypeMovesItsEdges() {
+    @Test
+    void newKeyOfANodeTypeMovesItsEdges() {
         assertThat(classified(PEOPLE.replace("email: String @key", "email: I64 @key")))
                 .containsExactly(
                         "converting: convert Person.email: I64, before String",

@@ -32,13 +32,13 @@ class SeveralEndsTest {
 
     private static List<String> plan(String before, String after) {
         SchemaPlan plan = Schemas.evolve(parse(before), parse(after));
-Schema stored = Schemas.decode(Schemas.encode(plan.result()));
-assertThat(stored.toString()).isEqualTo(parse(after).toString());
-assertThat(Schemas.compare(parse(before), stored)).hasSameSizeAs(plan.steps());
-return plan.steps().stream().map(Object::toString).toList();
-}
+        Schema stored = Schemas.decode(Schemas.encode(plan.result()));
+        assertThat(stored.toString()).isEqualTo(parse(after).toString());
+        assertThat(Schemas.compare(parse(before), stored)).hasSameSizeAs(plan.steps());
+        return plan.steps().stream().map(Object::toString).toList();
+    }
 
-@Test
+    @Test
     void eachPairOfEndsIsATypeWithAUniqueName() {
         Schema schema =
                 parse(
@@ -82,7 +82,7 @@ return plan.steps().stream().map(Object::toString).toList();
         assertThat(plan(before, after))
                 .containsExactly(
                         "add edge Comment:R:Person", "call the rows of edge R Comment:R:Post");
-        var ready =  Schemas.evolve(parse(before), parse(after));
+        var ready = Schemas.evolve(parse(before), parse(after));
         assertThat(ready.result().edge("Comment:R:Post").orElseThrow().number())
                 .isEqualTo(parse(before).edge("R").orElseThrow().number());
     }

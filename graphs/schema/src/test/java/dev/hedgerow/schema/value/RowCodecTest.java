@@ -10,7 +10,6 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Tuple;
 import java.math.BigDecimal;
@@ -67,9 +66,9 @@ class RowCodecTest {
                 new RowCodec(
                         Schemas.parse("poor.pg", "node T { a: String? b: Bool? }").node(1).shape());
         Map<Integer, Object> read = poor.decode(rich.encode(row));
-assertThat(read).containsOnlyKeys(1, 2);
-assertThat(rich.decode(poor.encode(read))).isEqualTo(read);
-}
+        assertThat(read).containsOnlyKeys(1, 2);
+        assertThat(rich.decode(poor.encode(read))).isEqualTo(read);
+    }
 
     @Test
     void rowsFromBeforeAPropertyHaveItsFillerUnlessTheySayNull() {

@@ -48,7 +48,7 @@ final class WriteTools {
         var content = ReadTools.fields(plan, "graph", "branch");
         content.put("steps", AnswerSize.fitting(ReadTools.list(plan, "steps")));
         content.put("details", AnswerSize.fitting(ReadTools.list(plan, "details")));
-content.put("refusals", AnswerSize.fitting(ReadTools.list(plan, "refusals")));
+        content.put("refusals", AnswerSize.fitting(ReadTools.list(plan, "refusals")));
         if (plan.get("operation") instanceof Map<?, ?> operation) {
             content.put("operation", String.valueOf(operation.get("id")));
             content.put(

@@ -2674,15 +2674,26 @@ components:
     SchemaPlan:
       description: "The migration of a branch to a schema."
       type: object
-      required: [graph, branch, version, result, steps, refusals]
+      required: [graph, branch, version, result, steps, details, refusals]
       properties:
         graph: {type: string}
         branch: {type: string}
         version: {type: integer, description: "The version that the branch follows"}
         result: {type: integer, description: "The version after the migration"}
         steps: {type: array, items: {type: string}, description: "The steps of the migration. Empty if nothing changes."}
-        refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The reasons why the migration is impossible"}
+        details: {type: array, items: {$ref: "#/components/schemas/SchemaPlanStep"}, description: "What the steps do to stored rows. Empty after a request to apply it."}
+        refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The first rows that prevent each step"}
         operation: {$ref: "#/components/schemas/Operation", description: "Executes the migration, after a request to apply it"}
+    SchemaPlanStep:
+      description: "One step of a migration."
+      type: object
+      required: [step, category, rows, obstacles, complete]
+      properties:
+        step: {type: string, description: "Its line in `steps`"}
+        category: {type: string, enum: [additive, checked, converting, "soft drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values."}
+        rows: {type: integer, description: "The number of rows that it reads, rewrites or hides"}
+        obstacles: {type: integer, description: "The number of problems that prevent it"}
+        complete: {type: boolean, description: "False if there were too many rows to search all for obstacles"}
     Self:
       description: "The caller and its permissions."
       type: object

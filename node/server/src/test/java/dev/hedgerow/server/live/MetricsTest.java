@@ -83,7 +83,8 @@ class MetricsTest {
             for (String name :
                     List.of(
                             "hedgerow_operations{state=\"succeeded\"}",
-                            "hedgerow_release_lag_seconds", "hedgerow_schema_rows_total",
+                            "hedgerow_release_lag_seconds",
+                            "hedgerow_schema_rows_total",
                             "hedgerow_disk_free_bytes",
                             "hedgerow_store_bytes",
                             "hedgerow_http_requests_running",

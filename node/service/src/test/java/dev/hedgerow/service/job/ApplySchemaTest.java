@@ -27,7 +27,6 @@ import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
@@ -54,15 +53,17 @@ class ApplySchemaTest {
             node City { name: String @key @index }
             edge LivesIn: Person -> City
             """;
-    private static final Duration LONG = Duration.ofMinutes(4);
+    private static final String CONVERTED = "node Person { name: String @key  age: String @unique }";
+private static final Duration LONG = Duration.ofMinutes(4);
     private static final int PEOPLE = 2_500;
 
     private final Environment environment = Environment.system();
 
     /** Several processes, one after another, on one store. */
     private final class Site implements AutoCloseable {
-        final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
-        final Graph graph;
+        final MemoryDisk disk = new MemoryDisk(environment.clock());
+Store store = TestStores.open(disk, environment);
+Graph graph;
         final InstanceId instance = new Ids(environment).instance();
         private long incarnation;
 
@@ -76,7 +77,18 @@ class ApplySchemaTest {
             graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
         }
 
-        OperationId begin(String schema) {
+        /** Opens the store again. The disks of a replicated one are not ours. */
+void reopen() {
+if (!TestStores.isReplicated()) {
+store.close();
+store = TestStores.open(disk, environment);
+graph = new Graphs(store, environment).open(graph.id());
+}
+}
+
+WriteOutcome write(Row... rows) { return graph.write(WriteRequest.of(Branch.MAIN, List.of(rows), "bob")); }
+
+OperationId begin(String schema) {
             var operations = new Operations(store, environment);
             return operations.enqueue(
                     type(new Graphs(store, environment)),
@@ -176,7 +188,55 @@ class ApplySchemaTest {
         assertThat(deaths).as("writes of an apply").isGreaterThan(10);
     }
 
-    /** Whether the process was killed before the end of the operation. */
+    @Test
+@Timeout(300)
+void conversionKilledAtEachOfItsWritesKeepsTheRowsOfAnotherWriter() {
+int write = 0;
+while (convertsAfterACrash(write / 2, write % 2 == 1) || write % 2 == 0) { write++; }
+assertThat(write / 2).as("writes of a conversion").isGreaterThan(12);
+}
+
+/** Returns whether the process was killed before the end of the operation. */
+private boolean convertsAfterACrash(int write, boolean after) {
+try (var site = new Site()) {
+OperationId id = site.begin(CONVERTED);
+site.live(id, write, after);
+site.reopen();
+var operations = new Operations(site.store, environment);
+boolean died = !operations.require(id).state().ended();
+site.write(person(Map.of("name", "p0", "age", "7000")), person(Map.of("name", "z", "age", "0"))).orThrow();
+site.live(id, Integer.MAX_VALUE, false);
+
+assertThat(operations.require(id).state()).as("killed at %d", write).isEqualTo(State.SUCCEEDED);
+try (GraphView view = site.graph.view(ViewAddress.MAIN)) {
+assertThat(view.nodes(view.schema().node("Person").orElseThrow())).hasSize(PEOPLE + 1).allMatch(node -> {
+String name = node.key().getFirst().toString();
+return Map.of("p0", "7000", "z", "0").getOrDefault(name, name.substring(1)).equals(node.properties().get("age"));
+});
+}
+assertThat(site.graph.log(Branch.MAIN, Optional.empty(), 100)).filteredOn(commit -> commit.message().startsWith("schema")).hasSize(1);
+for (String taken : List.of("0", "1", "999", "7000")) {
+assertThat(site.write(person(Map.of("name", "twin", "age", taken)))).isInstanceOf(WriteOutcome.Rejected.class);
+}
+return died;
+}
+}
+
+@Test
+@Timeout(300)
+void cancelledConversionChangesNothingAndFreesTheWriters() {
+try (var site = new Site()) {
+var head = site.graph.head(Branch.MAIN);
+OperationId id = site.begin(CONVERTED);
+site.cancelAt(id, ApplyStep.CHANGED);
+
+assertThat(new Operations(site.store, environment).require(id).state()).isEqualTo(State.CANCELLED);
+assertThat(site.graph.head(Branch.MAIN)).isEqualTo(head);
+assertThat(site.write(person(Map.of("name", "ageless")))).isInstanceOf(WriteOutcome.Committed.class);
+}
+}
+
+/** Whether the process was killed before the end of the operation. */
     private boolean dies(int write, boolean after) {
         try (var site = new Site()) {
             OperationId id = site.begin(WIDE);
@@ -217,7 +277,7 @@ class ApplySchemaTest {
         Graph graph = site.graph;
         assertThat(graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(2);
         assertThat(graph.planSchema(Branch.MAIN, Schemas.parse("wide", WIDE), 0).steps()).isEmpty();
-assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
+        assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
                 .as("killed at %d", write)
                 .filteredOn(commit -> commit.message().equals("schema version 2"))
                 .extracting(Commit::schemaVersion)
@@ -270,14 +330,21 @@ assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
     @Timeout(300)
     void impossibleOperationFailsWithAReasonAndIsNotRetried() {
         try (var site = new Site()) {
-            OperationId id = site.begin("node Person { name: String @key  age: I32? @range(0..2000) }");
+            OperationId id =
+                    site.begin("node Person { name: String @key  age: I32? @range(0..2000) }");
             site.live(id, Integer.MAX_VALUE, false);
 
             Operation ended = new Operations(site.store, environment).require(id);
             assertThat(ended.state()).isEqualTo(State.FAILED);
             assertThat(ended.fault().orElseThrow().code()).isEqualTo(Failure.SCHEMA_INVALID);
-assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p2001]");
-assertThat(site.graph.write(WriteRequest.of(Branch.MAIN, List.of(person(Map.of("name", "old", "age", 3_000))), "ann"))).isInstanceOf(WriteOutcome.Committed.class);
+            assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p2001]");
+            assertThat(
+                            site.graph.write(
+                                    WriteRequest.of(
+                                            Branch.MAIN,
+                                            List.of(person(Map.of("name", "old", "age", 3_000))),
+                                            "ann")))
+                    .isInstanceOf(WriteOutcome.Committed.class);
             assertThat(site.graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(1);
         }
     }
