@@ -1630,4 +1630,6 @@ export interface WriteResult {
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;
+    /** For the preview of a restore, what changes in the schema */
+    schema?: string[];
 }

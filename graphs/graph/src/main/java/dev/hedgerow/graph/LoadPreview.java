@@ -1,7 +1,7 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.SchemaStep;
 import java.util.List;
 
 /**
@@ -12,9 +12,14 @@ import java.util.List;
  * @param changes the first {@link MergePreview#CHANGES_MAX} changes
  * @param schema what a restore changes in the schema
  */
-public record LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
+public record LoadPreview(
+        CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
     public LoadPreview {
-        changes = List.copyOf(changes); schema = List.copyOf(schema); }
+        changes = List.copyOf(changes);
+        schema = List.copyOf(schema);
+    }
 
-public LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes) { this(head, counts, changes, List.of()); }
+    public LoadPreview(CommitTimestamp head, Counts counts, List<Change> changes) {
+        this(head, counts, changes, List.of());
+    }
 }

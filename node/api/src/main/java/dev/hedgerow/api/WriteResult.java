@@ -22,7 +22,8 @@ public record WriteResult(
         boolean replayed,
         Optional<Boolean> preview,
         Optional<List<History.Change>> diff,
-        Optional<Long> read, Optional<List<String>> schema) {
+        Optional<Long> read,
+        Optional<List<String>> schema) {
     /** The result of a commit. */
     public static WriteResult committed(
             String graph,
@@ -38,11 +39,21 @@ public record WriteResult(
                 replayed,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(), Optional.empty()); }
+                Optional.empty(),
+                Optional.empty());
+    }
 
     public WriteResult withDiff(List<History.Change> changes) {
         return new WriteResult(
-                graph, branch, commit, counts, replayed, preview, Optional.of(changes), read, schema);
+                graph,
+                branch,
+                commit,
+                counts,
+                replayed,
+                preview,
+                Optional.of(changes),
+                read,
+                schema);
     }
 
     public WriteResult withRead(long rows) {

@@ -132,7 +132,8 @@ class ImportTest {
         assertThat(refused.err()).contains("1.605", "--decimal-mark");
         assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "comma", "--yes").out())
                 .contains("→ 1605.00");
-assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes").out()).contains("convert Price.price: Decimal(19,3)", "→ 1.605");
+        assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes").out())
+                .contains("convert Price.price: Decimal(19,3)", "→ 1.605");
     }
 
     @Test
@@ -154,20 +155,34 @@ assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes
         assertThat(run("import", "all", "meters.csv", "--yes").out()).contains("2 Meter");
     }
 
-@Test
-void laterImportWidensTypesButDoesNotUndoASchemaChange() throws IOException {
-write("parts.csv", "part_id,weight,code,made", "1,10,100,2026-01-01", "2,20,200,2026-01-02");
-write("uses.csv", "use_id,part_id", "7,1", "8,2");
-assertThat(run("import", "stock", "parts.csv", "uses.csv", "--yes").code()).isZero();
-write("parts.csv", "part_id,weight,code,made", "2,20.5,007,2026-01-02T10:00:00Z", "A17,1,B,2026-01-03T00:00:00Z");
+    @Test
+    void laterImportWidensTypesButDoesNotUndoASchemaChange() throws IOException {
+        write(
+                "parts.csv",
+                "part_id,weight,code,made",
+                "1,10,100,2026-01-01",
+                "2,20,200,2026-01-02");
+        write("uses.csv", "use_id,part_id", "7,1", "8,2");
+        assertThat(run("import", "stock", "parts.csv", "uses.csv", "--yes").code()).isZero();
+        write(
+                "parts.csv",
+                "part_id,weight,code,made",
+                "2,20.5,007,2026-01-02T10:00:00Z",
+                "A17,1,B,2026-01-03T00:00:00Z");
 
-Result widened = run("import", "stock", "parts.csv", "--yes");
+        Result widened = run("import", "stock", "parts.csv", "--yes");
 
-assertThat(widened.code()).as(widened.err()).isZero();
-String all = "MATCH (p:Part) RETURN p.part_id + ' ' + toString(p.weight) + ' ' + p.code + ' ' + p.made.hour + ' ' + COUNT { (p)--() } AS x ORDER BY x";
-assertThat(run("query", "stock", all).out()).contains("1 10.00 100 0 1", "2 20.50 007 10 1", "A17 1.00 B 0 0");
-write("more.pg", Files.readString(folder.resolve("stock.pg")).replace("code: String", "code: String  note: String?"));
-assertThat(run("schema", "apply", "stock", "more.pg", "--yes").code()).isZero();
-assertThat(run("import", "stock", "parts.csv", "--yes").err()).contains("it would drop Part.note");
-}
+        assertThat(widened.code()).as(widened.err()).isZero();
+        String all =
+                "MATCH (p:Part) RETURN p.part_id + ' ' + toString(p.weight) + ' ' + p.code + ' ' + p.made.hour + ' ' + COUNT { (p)--() } AS x ORDER BY x";
+        assertThat(run("query", "stock", all).out())
+                .contains("1 10.00 100 0 1", "2 20.50 007 10 1", "A17 1.00 B 0 0");
+        write(
+                "more.pg",
+                Files.readString(folder.resolve("stock.pg"))
+                        .replace("code: String", "code: String  note: String?"));
+        assertThat(run("schema", "apply", "stock", "more.pg", "--yes").code()).isZero();
+        assertThat(run("import", "stock", "parts.csv", "--yes").err())
+                .contains("it would drop Part.note");
+    }
 }

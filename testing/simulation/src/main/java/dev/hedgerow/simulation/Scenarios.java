@@ -1,10 +1,10 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseScenario;
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.ClusterScenario;
@@ -23,7 +23,8 @@ public final class Scenarios {
                     new OperationsScenario(),
                     new FleetScenario(),
                     new QueryScenario(),
-                    new UpdateScenario(), new MigrationScenario(),
+                    new UpdateScenario(),
+                    new MigrationScenario(),
                     new LeaseScenario(),
                     new ClusterScenario(1),
                     new ClusterScenario(3),

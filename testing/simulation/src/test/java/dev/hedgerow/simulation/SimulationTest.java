@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.simulation.migration.MigrationScenario;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
@@ -124,16 +124,21 @@ final class SimulationTest {
     }
 
     @Test
-void schemaChangesLoseNoWriteAndEndAfterCrashes() {
-var workloadStatistics = play(new MigrationScenario(), SEEDS / 3);
-if (workloadStatistics.plays() >= SEEDS / 3) {
-assertThat(workloadStatistics.crashes()).isGreaterThan(workloadStatistics.plays());
-assertThat(workloadStatistics.acknowledged()).as("writes").isGreaterThan(10 * workloadStatistics.plays());
-assertThat(workloadStatistics.replayed()).as("schema changes").isGreaterThan(workloadStatistics.plays());
-}
-}
+    void schemaChangesLoseNoWriteAndEndAfterCrashes() {
+        var workloadStatistics = play(new MigrationScenario(), SEEDS / 3);
+        if (workloadStatistics.plays() >= SEEDS / 3) {
+            assertThat(workloadStatistics.crashes()).isGreaterThan(workloadStatistics.plays());
+            assertThat(workloadStatistics.acknowledged())
+                    .as("writes")
+                    .isGreaterThan(10 * workloadStatistics.plays());
+            assertThat(workloadStatistics.replayed())
+                    .as("schema changes")
+                    .isGreaterThan(workloadStatistics.plays());
+        }
+    }
 
-@Test void everyScenarioIsDeterministic() {
+    @Test
+    void everyScenarioIsDeterministic() {
         for (Scenario scenario : Scenarios.ALL) {
             DeterminismCheck.check(Seeds.next(), scenario::play);
         }

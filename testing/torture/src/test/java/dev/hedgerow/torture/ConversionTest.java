@@ -1,170 +1,239 @@
 package dev.hedgerow.torture;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.BitSet;
-import java.util.function.BooleanSupplier;
-import java.util.Collections;
-import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
-import dev.hedgerow.kernel.Environment;
-import java.nio.file.Files;
-import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.client.HedgerowClient;
-import java.io.IOException;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.hedgerow.client.Load;
-import dev.hedgerow.harness.LongTier;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hedgerow.api.Operation;
-import java.util.Optional;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
-import java.nio.file.Path;
 import dev.hedgerow.api.Query;
-import java.util.Random;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.Load;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Seeds;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import org.junit.jupiter.api.io.TempDir;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Checked and converting schema changes on packaged nodes, next to writers. */
 @Timeout(600)
 @LongTier
 class ConversionTest {
-private static final Environment ENVIRONMENT = Environment.system();
-private static final Duration PATIENCE = Duration.ofMinutes(2);
-private static final String TEXT = "node Item { id: I64 @key  n: String  note: String? }";
-private static final String CAST = TEXT.replace("n: String", "n: I64");
-private static final String COMPUTED = TEXT.replace("n: String", "n: I64 @unique @convert(\"toInteger(n)\")");
+    private static final Environment ENVIRONMENT = Environment.system();
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String TEXT = "node Item { id: I64 @key  n: String  note: String? }";
+    private static final String CAST = TEXT.replace("n: String", "n: I64");
+    private static final String COMPUTED =
+            TEXT.replace("n: String", "n: I64 @unique @convert(\"toInteger(n)\")");
 
-@TempDir Path folder;
+    @TempDir Path folder;
 
-private void load(HedgerowClient client, int rows) throws IOException {
-Path file = Files.write(folder.resolve("items.csv"), Stream.concat(Stream.of("id,n,note"), IntStream.range(0, rows).mapToObj(i -> i + "," + i + ",note " + i)).toList());
-var _ = client.graphs().create("g", TEXT);
-long begun = ENVIRONMENT.clock().nanos();
-var _ = client.graph("g").load(new Load("main", List.of("Item=" + file), List.of(), List.of(), "", "load"), Load.Listener.NONE);
-System.out.printf("load: %.1f s%n", (ENVIRONMENT.clock().nanos() - begun) / 1e9);
-}
+    private void load(HedgerowClient client, int rows) throws IOException {
+        Path file =
+                Files.write(
+                        folder.resolve("items.csv"),
+                        Stream.concat(
+                                        Stream.of("id,n,note"),
+                                        IntStream.range(0, rows)
+                                                .mapToObj(i -> i + "," + i + ",note " + i))
+                                .toList());
+        var _ = client.graphs().create("g", TEXT);
+        long begun = ENVIRONMENT.clock().nanos();
+        var _ =
+                client.graph("g")
+                        .load(
+                                new Load(
+                                        "main",
+                                        List.of("Item=" + file),
+                                        List.of(),
+                                        List.of(),
+                                        "",
+                                        "load"),
+                                Load.Listener.NONE);
+        System.out.printf("load: %.1f s%n", (ENVIRONMENT.clock().nanos() - begun) / 1e9);
+    }
 
-private static String apply(HedgerowClient client, String schema) {
-return client.graph("g").applySchema(new Schema.ChangeSchema(schema, Optional.empty(), Optional.empty(), Optional.empty())).operation().orElseThrow().id();
-}
+    private static String apply(HedgerowClient client, String schema) {
+        return client.graph("g")
+                .applySchema(
+                        new Schema.ChangeSchema(
+                                schema, Optional.empty(), Optional.empty(), Optional.empty()))
+                .operation()
+                .orElseThrow()
+                .id();
+    }
 
-/** Gives an item a number that no other one has. Text fits both types. */
-private static Row negated(int id) { return Row.upsert("Item", Map.of("id", id, "n", Integer.toString(-id))); }
+    /** Gives an item a number that no other one has. Text fits both types. */
+    private static Row negated(int id) {
+        return Row.upsert("Item", Map.of("id", id, "n", Integer.toString(-id)));
+    }
 
-private static void assertNumbers(HedgerowClient client, int rows, int negated) {
-String counts = "MATCH (i:Item) RETURN count(CASE WHEN abs(i.n) = i.id THEN 1 END), count(CASE WHEN i.n < 0 THEN 1 END)";
-assertThat(client.graph("g").query(Query.of(counts)).rows()).hasToString("[[%d, %d]]".formatted(rows, negated));
-}
+    private static void assertNumbers(HedgerowClient client, int rows, int negated) {
+        String counts =
+                "MATCH (i:Item) RETURN count(CASE WHEN abs(i.n) = i.id THEN 1 END), count(CASE WHEN i.n < 0 THEN 1 END)";
+        assertThat(client.graph("g").query(Query.of(counts)).rows())
+                .hasToString("[[%d, %d]]".formatted(rows, negated));
+    }
 
-@Test
-void conversionContinuesAfterKillsOfItsNode() throws IOException {
-try (var node = new PackagedNode(PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
-node.keepPort();
-node.start();
-survives(() -> node.client(PATIENCE), _ -> {
-node.kill();
-node.start();
-});
-}
-}
+    @Test
+    void conversionContinuesAfterKillsOfItsNode() throws IOException {
+        try (var node =
+                new PackagedNode(
+                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
+            node.keepPort();
+            node.start();
+            survives(
+                    () -> node.client(PATIENCE),
+                    _ -> {
+                        node.kill();
+                        node.start();
+                    });
+        }
+    }
 
-@Test
-void conversionContinuesAfterKillsOfThreeNodes() throws IOException {
-try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
-cluster.start();
-// the worker can be on any node, so each one is killed once
-survives(() -> cluster.client(0, PATIENCE), round -> {
-cluster.nodes().get(round).kill();
-cluster.nodes().get(round).start();
-});
-}
-}
+    @Test
+    void conversionContinuesAfterKillsOfThreeNodes() throws IOException {
+        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+            cluster.start();
+            // the worker can be on any node, so each one is killed once
+            survives(
+                    () -> cluster.client(0, PATIENCE),
+                    round -> {
+                        cluster.nodes().get(round).kill();
+                        cluster.nodes().get(round).start();
+                    });
+        }
+    }
 
-private void survives(Supplier<HedgerowClient> clients, IntConsumer kill) throws IOException {
-int rows = 300_000;
-load(clients.get(), rows);
-String id = apply(clients.get(), COMPUTED);
-long done = 0;
-for (int round = 0; round < 3; round++) {
-HedgerowClient client = clients.get();
-Operation now = client.operations().show(id);
-while (!now.ended() && now.progress().map(Operation.Progress::done).orElse(0L) <= done) { now = client.operations().show(id); }
-assertThat(now.ended() && round == 0).as("ended before the first kill").isFalse();
-done = now.progress().map(Operation.Progress::done).orElse(done);
-var _ = client.graph("g").mutate("main", List.of(negated(1 + round), negated(rows - 1 - round)), Optional.empty());
-System.out.println("kill after " + done + " rows");
-kill.accept(round);
-}
-HedgerowClient client = clients.get();
-assertThat(client.operations().watch(id, _ -> {}).succeeded()).isTrue();
-assertNumbers(client, rows, 6);
-assertThat(client.graph("g").log("main", Optional.empty(), Optional.empty()).commits()).filteredOn(commit -> commit.message().startsWith("schema")).hasSize(1);
-}
+    private void survives(Supplier<HedgerowClient> clients, IntConsumer kill) throws IOException {
+        int rows = 300_000;
+        load(clients.get(), rows);
+        String id = apply(clients.get(), COMPUTED);
+        long done = 0;
+        for (int round = 0; round < 3; round++) {
+            HedgerowClient client = clients.get();
+            Operation now = client.operations().show(id);
+            while (!now.ended()
+                    && now.progress().map(Operation.Progress::done).orElse(0L) <= done) {
+                now = client.operations().show(id);
+            }
+            assertThat(now.ended() && round == 0).as("ended before the first kill").isFalse();
+            done = now.progress().map(Operation.Progress::done).orElse(done);
+            var _ =
+                    client.graph("g")
+                            .mutate(
+                                    "main",
+                                    List.of(negated(1 + round), negated(rows - 1 - round)),
+                                    Optional.empty());
+            System.out.println("kill after " + done + " rows");
+            kill.accept(round);
+        }
+        HedgerowClient client = clients.get();
+        assertThat(client.operations().watch(id, _ -> {}).succeeded()).isTrue();
+        assertNumbers(client, rows, 6);
+        assertThat(client.graph("g").log("main", Optional.empty(), Optional.empty()).commits())
+                .filteredOn(commit -> commit.message().startsWith("schema"))
+                .hasSize(1);
+    }
 
-@Test
-void writersGetNoErrorWhileAMillionRowsChange() throws IOException {
-int rows = 1_000_000;
-try (var node = new PackagedNode(PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
-node.start();
-HedgerowClient client = node.client(PATIENCE);
-load(client, rows);
-var writer = new Writer(client.graph("g"), rows);
-for (String name : List.of("warm-up", "no change")) {
-Deadline end = ENVIRONMENT.clock().deadline(Duration.ofSeconds(5));
-writer.until(name, 1, () -> end.passed(ENVIRONMENT.clock()));
-}
-writer.during("cast", 1, client, CAST);
-writer.during("@range", 1, client, CAST.replace("n: I64", "n: I64 @range(..1000000)"));
-writer.during("@convert", 1, client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
-writer.during("@convert and @unique, with large writes", 5_000, client, COMPUTED);
-writer.during("soft drop", 1, client, COMPUTED.replace("note: String?", ""));
-assertNumbers(client, rows, writer.written.cardinality());
-}
-}
+    @Test
+    void writersGetNoErrorWhileAMillionRowsChange() throws IOException {
+        int rows = 1_000_000;
+        try (var node =
+                new PackagedNode(
+                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
+            node.start();
+            HedgerowClient client = node.client(PATIENCE);
+            load(client, rows);
+            var writer = new Writer(client.graph("g"), rows);
+            for (String name : List.of("warm-up", "no change")) {
+                Deadline end = ENVIRONMENT.clock().deadline(Duration.ofSeconds(5));
+                writer.until(name, 1, () -> end.passed(ENVIRONMENT.clock()));
+            }
+            writer.during("cast", 1, client, CAST);
+            writer.during("@range", 1, client, CAST.replace("n: I64", "n: I64 @range(..1000000)"));
+            writer.during(
+                    "@convert", 1, client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
+            writer.during("@convert and @unique, with large writes", 5_000, client, COMPUTED);
+            writer.during("soft drop", 1, client, COMPUTED.replace("note: String?", ""));
+            assertNumbers(client, rows, writer.written.cardinality());
+        }
+    }
 
-/** Writes random rows without a pause, and prints its latencies. An error fails the test. */
-private static final class Writer {
-private final GraphClient graph;
-private final int rows;
-private final Random random = new Random(Seeds.next());
-private final BitSet written = new BitSet();
+    /** Writes random rows without a pause, and prints its latencies. An error fails the test. */
+    private static final class Writer {
+        private final GraphClient graph;
+        private final int rows;
+        private final Random random = new Random(Seeds.next());
+        private final BitSet written = new BitSet();
 
-Writer(GraphClient graph, int rows) {
-this.graph = graph;
-this.rows = rows;
-}
+        Writer(GraphClient graph, int rows) {
+            this.graph = graph;
+            this.rows = rows;
+        }
 
-void during(String name, int batch, HedgerowClient client, String schema) {
-var ended = new AtomicBoolean();
-Task<Operation> change = Task.call(ENVIRONMENT.threads(), "change", () -> {
-try { return client.operations().watch(apply(client, schema), _ -> {}); } finally { ended.set(true); }
-});
-until(name, batch, ended::get);
-assertThat(change.await().succeeded()).as(name).isTrue();
-}
+        void during(String name, int batch, HedgerowClient client, String schema) {
+            var ended = new AtomicBoolean();
+            Task<Operation> change =
+                    Task.call(
+                            ENVIRONMENT.threads(),
+                            "change",
+                            () -> {
+                                try {
+                                    return client.operations()
+                                            .watch(apply(client, schema), _ -> {});
+                                } finally {
+                                    ended.set(true);
+                                }
+                            });
+            until(name, batch, ended::get);
+            assertThat(change.await().succeeded()).as(name).isTrue();
+        }
 
-void until(String name, int batch, BooleanSupplier ended) {
-var latencies = new ArrayList<Long>();
-long first = ENVIRONMENT.clock().nanos();
-do {
-List<Row> some = random.ints(batch, 1, rows).distinct().peek(written::set).mapToObj(ConversionTest::negated).toList();
-long begun = ENVIRONMENT.clock().nanos();
-var _ = graph.mutate("main", some, Optional.empty());
-latencies.add(ENVIRONMENT.clock().nanos() - begun);
-} while (!ended.getAsBoolean());
-Collections.sort(latencies);
-System.out.printf("%s: %.2f s, %d writes, p50 %.1f ms, p99 %.1f ms%n", name, (ENVIRONMENT.clock().nanos() - first) / 1e9, latencies.size(), latencies.get(latencies.size() / 2) / 1e6, latencies.get(latencies.size() * 99 / 100) / 1e6);
-}
-}
+        void until(String name, int batch, BooleanSupplier ended) {
+            var latencies = new ArrayList<Long>();
+            long first = ENVIRONMENT.clock().nanos();
+            do {
+                List<Row> some =
+                        random.ints(batch, 1, rows)
+                                .distinct()
+                                .peek(written::set)
+                                .mapToObj(ConversionTest::negated)
+                                .toList();
+                long begun = ENVIRONMENT.clock().nanos();
+                var _ = graph.mutate("main", some, Optional.empty());
+                latencies.add(ENVIRONMENT.clock().nanos() - begun);
+            } while (!ended.getAsBoolean());
+            Collections.sort(latencies);
+            System.out.printf(
+                    "%s: %.2f s, %d writes, p50 %.1f ms, p99 %.1f ms%n",
+                    name,
+                    (ENVIRONMENT.clock().nanos() - first) / 1e9,
+                    latencies.size(),
+                    latencies.get(latencies.size() / 2) / 1e6,
+                    latencies.get(latencies.size() * 99 / 100) / 1e6);
+        }
+    }
 }

@@ -147,7 +147,7 @@ public final class GraphCommands {
             footer = {
                 "",
                 "The restore is one new commit, so it can be undone in the same way. A schema that has only",
-"grown stays. After a drop, a conversion or a stricter rule, the earlier schema returns too.",
+                "grown stays. After a drop, a conversion or a stricter rule, the earlier schema returns too.",
                 "",
                 "Examples:",
                 "  hedgerow graph restore shop --at '2026-01-31 12:00' --preview",

@@ -170,7 +170,7 @@ public final class RowCommands {
     void printWritten(String verb, WriteResult writeResult, boolean preview) {
         if (preview) {
             writeResult.schema().orElse(List.of()).forEach(step -> session.print("Would " + step));
-session.print("Would write: " + CellFormat.changes(writeResult.counts()));
+            session.print("Would write: " + CellFormat.changes(writeResult.counts()));
             listed(writeResult.diff().orElse(List.of()), writeResult.counts());
         } else {
             written(verb, writeResult);

@@ -66,7 +66,11 @@ public final class Restoration {
                                     new WriteOutcome.Rejected(violations, violations.size())
                                             .orThrow();
                         }
-                        return new LoadPreview(preview.into(), preview.counts(), preview.changes(), preview.schemaSteps());
+                        return new LoadPreview(
+                                preview.into(),
+                                preview.counts(),
+                                preview.changes(),
+                                preview.schemaSteps());
                     });
         }
     }

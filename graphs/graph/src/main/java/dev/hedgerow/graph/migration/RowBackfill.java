@@ -184,11 +184,10 @@ public final class RowBackfill {
                 page.size(), done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
     }
 
-    private List<Entry> page(
-            BranchOverlay stored, EntityType type, Optional<Ref> last, int size) {
+    private List<Entry> page(BranchOverlay stored, EntityType type, Optional<Ref> last, int size) {
         var page = new ArrayList<Entry>(size);
         long bytes = 0;
-long bytesMax = Math.min(PAGE_BYTES, context.loads().partBytes());
+        long bytesMax = Math.min(PAGE_BYTES, context.loads().partBytes());
         Iterator<Entry> entries =
                 stored.scan(
                                 space ->

@@ -53,8 +53,9 @@ class ApplySchemaTest {
             node City { name: String @key @index }
             edge LivesIn: Person -> City
             """;
-    private static final String CONVERTED = "node Person { name: String @key  age: String @unique }";
-private static final Duration LONG = Duration.ofMinutes(4);
+    private static final String CONVERTED =
+            "node Person { name: String @key  age: String @unique }";
+    private static final Duration LONG = Duration.ofMinutes(4);
     private static final int PEOPLE = 2_500;
 
     private final Environment environment = Environment.system();
@@ -62,8 +63,8 @@ private static final Duration LONG = Duration.ofMinutes(4);
     /** Several processes, one after another, on one store. */
     private final class Site implements AutoCloseable {
         final MemoryDisk disk = new MemoryDisk(environment.clock());
-Store store = TestStores.open(disk, environment);
-Graph graph;
+        Store store = TestStores.open(disk, environment);
+        Graph graph;
         final InstanceId instance = new Ids(environment).instance();
         private long incarnation;
 
@@ -78,17 +79,19 @@ Graph graph;
         }
 
         /** Opens the store again. The disks of a replicated one are not ours. */
-void reopen() {
-if (!TestStores.isReplicated()) {
-store.close();
-store = TestStores.open(disk, environment);
-graph = new Graphs(store, environment).open(graph.id());
-}
-}
+        void reopen() {
+            if (!TestStores.isReplicated()) {
+                store.close();
+                store = TestStores.open(disk, environment);
+                graph = new Graphs(store, environment).open(graph.id());
+            }
+        }
 
-WriteOutcome write(Row... rows) { return graph.write(WriteRequest.of(Branch.MAIN, List.of(rows), "bob")); }
+        WriteOutcome write(Row... rows) {
+            return graph.write(WriteRequest.of(Branch.MAIN, List.of(rows), "bob"));
+        }
 
-OperationId begin(String schema) {
+        OperationId begin(String schema) {
             var operations = new Operations(store, environment);
             return operations.enqueue(
                     type(new Graphs(store, environment)),
@@ -189,54 +192,70 @@ OperationId begin(String schema) {
     }
 
     @Test
-@Timeout(300)
-void conversionKilledAtEachOfItsWritesKeepsTheRowsOfAnotherWriter() {
-int write = 0;
-while (convertsAfterACrash(write / 2, write % 2 == 1) || write % 2 == 0) { write++; }
-assertThat(write / 2).as("writes of a conversion").isGreaterThan(12);
-}
+    @Timeout(300)
+    void conversionKilledAtEachOfItsWritesKeepsTheRowsOfAnotherWriter() {
+        int write = 0;
+        while (convertsAfterACrash(write / 2, write % 2 == 1) || write % 2 == 0) {
+            write++;
+        }
+        assertThat(write / 2).as("writes of a conversion").isGreaterThan(12);
+    }
 
-/** Returns whether the process was killed before the end of the operation. */
-private boolean convertsAfterACrash(int write, boolean after) {
-try (var site = new Site()) {
-OperationId id = site.begin(CONVERTED);
-site.live(id, write, after);
-site.reopen();
-var operations = new Operations(site.store, environment);
-boolean died = !operations.require(id).state().ended();
-site.write(person(Map.of("name", "p0", "age", "7000")), person(Map.of("name", "z", "age", "0"))).orThrow();
-site.live(id, Integer.MAX_VALUE, false);
+    /** Returns whether the process was killed before the end of the operation. */
+    private boolean convertsAfterACrash(int write, boolean after) {
+        try (var site = new Site()) {
+            OperationId id = site.begin(CONVERTED);
+            site.live(id, write, after);
+            site.reopen();
+            var operations = new Operations(site.store, environment);
+            boolean died = !operations.require(id).state().ended();
+            site.write(
+                            person(Map.of("name", "p0", "age", "7000")),
+                            person(Map.of("name", "z", "age", "0")))
+                    .orThrow();
+            site.live(id, Integer.MAX_VALUE, false);
 
-assertThat(operations.require(id).state()).as("killed at %d", write).isEqualTo(State.SUCCEEDED);
-try (GraphView view = site.graph.view(ViewAddress.MAIN)) {
-assertThat(view.nodes(view.schema().node("Person").orElseThrow())).hasSize(PEOPLE + 1).allMatch(node -> {
-String name = node.key().getFirst().toString();
-return Map.of("p0", "7000", "z", "0").getOrDefault(name, name.substring(1)).equals(node.properties().get("age"));
-});
-}
-assertThat(site.graph.log(Branch.MAIN, Optional.empty(), 100)).filteredOn(commit -> commit.message().startsWith("schema")).hasSize(1);
-for (String taken : List.of("0", "1", "999", "7000")) {
-assertThat(site.write(person(Map.of("name", "twin", "age", taken)))).isInstanceOf(WriteOutcome.Rejected.class);
-}
-return died;
-}
-}
+            assertThat(operations.require(id).state())
+                    .as("killed at %d", write)
+                    .isEqualTo(State.SUCCEEDED);
+            try (GraphView view = site.graph.view(ViewAddress.MAIN)) {
+                assertThat(view.nodes(view.schema().node("Person").orElseThrow()))
+                        .hasSize(PEOPLE + 1)
+                        .allMatch(node -> {
+                            String name = node.key().getFirst().toString();
+                            return Map.of("p0", "7000", "z", "0")
+                                    .getOrDefault(name, name.substring(1))
+                                    .equals(node.properties().get("age"));
+                        });
+            }
+            assertThat(site.graph.log(Branch.MAIN, Optional.empty(), 100))
+                    .filteredOn(commit -> commit.message().startsWith("schema"))
+                    .hasSize(1);
+            for (String taken : List.of("0", "1", "999", "7000")) {
+                assertThat(site.write(person(Map.of("name", "twin", "age", taken))))
+                        .isInstanceOf(WriteOutcome.Rejected.class);
+            }
+            return died;
+        }
+    }
 
-@Test
-@Timeout(300)
-void cancelledConversionChangesNothingAndFreesTheWriters() {
-try (var site = new Site()) {
-var head = site.graph.head(Branch.MAIN);
-OperationId id = site.begin(CONVERTED);
-site.cancelAt(id, ApplyStep.CHANGED);
+    @Test
+    @Timeout(300)
+    void cancelledConversionChangesNothingAndFreesTheWriters() {
+        try (var site = new Site()) {
+            var head = site.graph.head(Branch.MAIN);
+            OperationId id = site.begin(CONVERTED);
+            site.cancelAt(id, ApplyStep.CHANGED);
 
-assertThat(new Operations(site.store, environment).require(id).state()).isEqualTo(State.CANCELLED);
-assertThat(site.graph.head(Branch.MAIN)).isEqualTo(head);
-assertThat(site.write(person(Map.of("name", "ageless")))).isInstanceOf(WriteOutcome.Committed.class);
-}
-}
+            assertThat(new Operations(site.store, environment).require(id).state())
+                    .isEqualTo(State.CANCELLED);
+            assertThat(site.graph.head(Branch.MAIN)).isEqualTo(head);
+            assertThat(site.write(person(Map.of("name", "ageless"))))
+                    .isInstanceOf(WriteOutcome.Committed.class);
+        }
+    }
 
-/** Whether the process was killed before the end of the operation. */
+    /** Whether the process was killed before the end of the operation. */
     private boolean dies(int write, boolean after) {
         try (var site = new Site()) {
             OperationId id = site.begin(WIDE);

@@ -1,16 +1,19 @@
 package dev.hedgerow.simulation.migration;
 
 import dev.hedgerow.simulation.Scenario;
-import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.simulation.SimulationRun;
 import dev.hedgerow.simulation.WorkloadStatistics;
-/**
- * Conversions, new keys and drops of one graph with writers, on a node that crashes.
- */
-public record MigrationScenario() implements Scenario {
-@Override
-public String name() { return "migration"; }
+import dev.hedgerow.simulationruntime.SimulatedWorld;
 
-@Override
-public WorkloadStatistics play(SimulatedWorld world) { return SimulationRun.play(world, new MigrationWorkload(world)); }
+/** Conversions, new keys and drops of one graph with writers, on a node that crashes. */
+public record MigrationScenario() implements Scenario {
+    @Override
+    public String name() {
+        return "migration";
+    }
+
+    @Override
+    public WorkloadStatistics play(SimulatedWorld world) {
+        return SimulationRun.play(world, new MigrationWorkload(world));
+    }
 }

@@ -37,8 +37,10 @@ public final class RowViews {
                 GraphViews.counts(namedPreview.preview().counts()),
                 false,
                 Optional.of(true),
-                Optional.of(changes(namedPreview.preview().changes())), Optional.empty(),
-Optional.of(namedPreview.preview().schema().stream().map(Object::toString).toList()).filter(steps -> !steps.isEmpty()));
+                Optional.of(changes(namedPreview.preview().changes())),
+                Optional.empty(),
+                Optional.of(namedPreview.preview().schema().stream().map(Object::toString).toList())
+                        .filter(steps -> !steps.isEmpty()));
     }
 
     public static FindResult.NodeAt node(RowUseCases.NodeAt at, String view, boolean safe) {
