@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
