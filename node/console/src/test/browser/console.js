@@ -126,6 +126,22 @@ await step("an operation shows the time of its steps", async () => {
     await page.getByRole("listitem").filter({ hasText: "done" }).first().waitFor();
 });
 
+await step("a schema change shows its plan with the rows that prevent it", async () => {
+    const { text } = await api("GET", "/v1/graphs/supply/schema");
+    await page.goto(link("/g/supply/schema"));
+    await page.getByRole("button", { name: "Change", exact: true }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("New schema").fill(text.replace("city: String?", "city: String"));
+    await dialog.getByRole("button", { name: "Show the plan" }).click();
+    await dialog.getByRole("row").filter({ hasText: "checked" }).waitFor();
+    await dialog.getByText("`city` has no value").first().waitFor();
+    await dialog.getByLabel("New schema").fill(text.replace("city: String?", ""));
+    await dialog.getByRole("button", { name: "Show the plan" }).click();
+    await dialog.getByRole("row").filter({ hasText: "soft drop" }).waitFor();
+    await dialog.getByRole("button", { name: "Apply" }).click();
+    await page.getByRole("listitem").filter({ hasText: "done" }).first().waitFor();
+});
+
 await step("every view is accessible in both themes and fits a phone", async () => {
     const views = {
         graphs: ["/", "supply"],

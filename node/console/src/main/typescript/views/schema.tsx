@@ -10,6 +10,7 @@ import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
 import { Picture } from "./picture";
+import { MigrationButton } from "./migration";
 
 type SchemaPlace = Extract<Place, { view: "schema" }>;
 
@@ -82,9 +83,12 @@ export default function SchemaView({ place }: { place: SchemaPlace }) {
             <Bar
                 actions={
                     schema.data && (
-                        <CopyButton small={false} text={() => schema.data!.text}>
-                            Copy text
-                        </CopyButton>
+                        <>
+                            <CopyButton small={false} text={() => schema.data!.text}>
+                                Copy text
+                            </CopyButton>
+                            <MigrationButton graph={graph} branch={at} text={schema.data.text} />
+                        </>
                     )
                 }
             >

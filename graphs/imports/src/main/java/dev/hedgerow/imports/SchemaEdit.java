@@ -7,6 +7,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,18 @@ final class SchemaEdit {
         List<Constraint> constraints = shape.constraints();
         return new RowDefinition(
                 change.apply(type, shape.properties()), key, constraints, shape.next());
+    }
+
+    /** The same property with another type. */
+    static Property typed(Property property, ValueType type) {
+        return new Property(
+                property.number(),
+                property.name(),
+                type,
+                property.nullable(),
+                property.defaultValue(),
+                property.filler(),
+                property.annotations());
     }
 
     /** The same property, which can be null. */

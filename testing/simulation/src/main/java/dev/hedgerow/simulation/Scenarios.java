@@ -4,6 +4,7 @@ import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseScenario;
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.ClusterScenario;
@@ -23,6 +24,7 @@ public final class Scenarios {
                     new FleetScenario(),
                     new QueryScenario(),
                     new UpdateScenario(),
+                    new MigrationScenario(),
                     new LeaseScenario(),
                     new ClusterScenario(1),
                     new ClusterScenario(3),

@@ -7,6 +7,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
@@ -118,6 +119,20 @@ final class SimulationTest {
                     .isGreaterThan(20 * workloadStatistics.plays());
             assertThat(workloadStatistics.replayed())
                     .as("repeated requests")
+                    .isGreaterThan(workloadStatistics.plays());
+        }
+    }
+
+    @Test
+    void schemaChangesLoseNoWriteAndEndAfterCrashes() {
+        var workloadStatistics = play(new MigrationScenario(), SEEDS / 3);
+        if (workloadStatistics.plays() >= SEEDS / 3) {
+            assertThat(workloadStatistics.crashes()).isGreaterThan(workloadStatistics.plays());
+            assertThat(workloadStatistics.acknowledged())
+                    .as("writes")
+                    .isGreaterThan(10 * workloadStatistics.plays());
+            assertThat(workloadStatistics.replayed())
+                    .as("schema changes")
                     .isGreaterThan(workloadStatistics.plays());
         }
     }

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The inputs of a large merge of a branch or of one commit. */
@@ -20,7 +21,12 @@ final class BranchMergeInputs extends MergeInputs {
     private final MergeSource source;
 
     BranchMergeInputs(GraphContext graphContext, MergeRequest request) {
-        super(graphContext, request.into());
+        this(graphContext, request, Optional.empty());
+    }
+
+    BranchMergeInputs(
+            GraphContext graphContext, MergeRequest request, Optional<CommitTimestamp> at) {
+        super(graphContext, request.into(), at);
         try {
             source =
                     MergeSource.of(

@@ -30,6 +30,13 @@ public record GraphContext(
         return schemas.rows(store, id, version);
     }
 
+    /** The row mapper for writers of a branch, who also obey its pending schema. */
+    public RowMapper rows(BranchRecord branch) {
+        return branch.pendingVersion() == 0
+                ? rows(branch.schemaVersion())
+                : schemas.pending(this, branch);
+    }
+
     /** The keys of the graph, which are one scope of the store. */
     public KeyRange keys() {
         return GraphKeys.all(id);

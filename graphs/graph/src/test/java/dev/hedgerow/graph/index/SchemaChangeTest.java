@@ -26,7 +26,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.nio.file.Path;
@@ -57,11 +56,13 @@ class SchemaChangeTest {
     }
 
     private static List<String> plan(TestGraph test, String branch, String text) {
-        return switch (test.graph.planSchema(branch, Schemas.parse("wanted", text))) {
-            case SchemaPlan.Ready(_, var steps) ->
-                    steps.stream().map(SchemaStep::toString).toList();
-            case SchemaPlan.Refused(var violations) -> List.of("refused " + violations);
-        };
+        return test
+                .graph
+                .planSchema(branch, Schemas.parse("wanted", text), Long.MAX_VALUE)
+                .steps()
+                .stream()
+                .map(each -> each.step().toString())
+                .toList();
     }
 
     private static List<Node> people(TestGraph test, String branch, String property, Object value) {
@@ -109,29 +110,6 @@ class SchemaChangeTest {
             assertThat(plan(test, Branch.MAIN, WIDER)).isEmpty();
             assertThat(change(test, Branch.MAIN, WIDER).changed()).isFalse();
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(head);
-        }
-    }
-
-    @EveryStore
-    void unsupportedSchemaChangeIsRefusedWithAllReasons(StoreKind kind) {
-        String strict =
-                TestGraph.PEOPLE
-                        .replace("age: I32?", "age: I32")
-                        .replace("node Dog {", "node Wolf {")
-                        .replace("Person -> Dog", "Person -> Wolf");
-        try (var test = new TestGraph(kind, folder)) {
-            CommitTimestamp head = test.graph.head(Branch.MAIN);
-            assertThatThrownBy(() -> change(test, Branch.MAIN, strict))
-                    .isInstanceOfSatisfying(
-                            HedgerowException.class,
-                            e -> {
-                                assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
-                                assertThat(e.violations())
-                                        .extracting(violation -> violation.place())
-                                        .containsExactly("Person.age", "Dog", "Owns");
-                            });
-            assertThat(test.graph.head(Branch.MAIN)).isEqualTo(head);
-            assertThat(test.graph.branch(Branch.MAIN).schemaVersion()).isEqualTo(1);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -350,6 +351,20 @@ public final class ColumnProfile {
             case REAL, TEXT -> declaredType.orElse(format.type());
             default -> format.type();
         };
+    }
+
+    /**
+     * The decimal type with the fewest digits that holds these numbers and those of another type.
+     */
+    public Optional<ValueType.Decimal> widened(ValueType.Decimal other) {
+        Optional<ValueFormat> exact =
+                apparentFormat()
+                        .map(format -> format == ValueFormat.REAL ? ValueFormat.EXACT : format)
+                        .filter(format -> format != ValueFormat.TEXT && NUMBERS.contains(format));
+        int scale = Math.max(other.scale(), exact.map(scales::get).orElse(0));
+        int precision = scale + Math.max(other.precision() - other.scale(), wholeDigits);
+        return exact.filter(_ -> precision <= ValueFormat.EXACT_DIGITS)
+                .map(_ -> new ValueType.Decimal(precision, scale));
     }
 
     private boolean isText() {

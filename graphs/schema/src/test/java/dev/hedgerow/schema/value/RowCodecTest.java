@@ -10,7 +10,6 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Tuple;
 import java.math.BigDecimal;
@@ -58,7 +57,7 @@ class RowCodecTest {
     }
 
     @Test
-    void numbersOfOtherVersionsSurvive() {
+    void valuesOfOtherVersionsDoNotSurviveAWrite() {
         var rich = new RowCodec(ALL.node(1).shape());
         var values = new RandomValues(5);
         Map<Integer, @Nullable Object> row = new LinkedHashMap<>();
@@ -66,12 +65,9 @@ class RowCodecTest {
         var poor =
                 new RowCodec(
                         Schemas.parse("poor.pg", "node T { a: String? b: Bool? }").node(1).shape());
-        Map<Integer, @Nullable Object> through = new LinkedHashMap<>(poor.decode(rich.encode(row)));
-        through.put(2, null);
-        row.remove(2);
-        Tuple again = poor.encode(through);
-        assertThat(again).isEqualTo(rich.encode(row));
-        assertThat(rich.decode(again)).isEqualTo(row);
+        Map<Integer, Object> read = poor.decode(rich.encode(row));
+        assertThat(read).containsOnlyKeys(1, 2);
+        assertThat(rich.decode(poor.encode(read))).isEqualTo(read);
     }
 
     @Test
@@ -80,7 +76,7 @@ class RowCodecTest {
         Schema requested =
                 Schemas.parse(
                         "b.pg", "node T { a: String b: I32 @default(7) c: I32? @default(8) }");
-        NodeType after = ((SchemaPlan.Ready) Schemas.evolve(before, requested)).result().node(1);
+        NodeType after = Schemas.evolve(before, requested).result().node(1);
         var codec = new RowCodec(after.shape());
         Tuple old = new RowCodec(before.node(1).shape()).encode(Map.of(1, "x"));
         assertThat(codec.decode(old)).isEqualTo(Map.of(1, "x", 2, 7L, 3, 8L));

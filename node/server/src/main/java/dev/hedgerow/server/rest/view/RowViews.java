@@ -38,7 +38,9 @@ public final class RowViews {
                 false,
                 Optional.of(true),
                 Optional.of(changes(namedPreview.preview().changes())),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(namedPreview.preview().schema().stream().map(Object::toString).toList())
+                        .filter(steps -> !steps.isEmpty()));
     }
 
     public static FindResult.NodeAt node(RowUseCases.NodeAt at, String view, boolean safe) {
