@@ -1,8 +1,16 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.query.ModelMerge.base;
+import static dev.hedgerow.query.ModelMerge.best;
+import static dev.hedgerow.query.ModelMerge.conflicts;
+import static dev.hedgerow.query.ModelMerge.dispute;
+import static dev.hedgerow.query.ModelMerge.lost;
+import static dev.hedgerow.query.ModelMerge.merged;
+import static dev.hedgerow.query.ModelMerge.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -21,11 +29,11 @@ import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.ModelMerge.Version;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -33,11 +41,12 @@ import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,8 +57,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,15 +66,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
  * recursive strategy. Between writes and merges, branches are deleted, created again and forked
- * from earlier commits, schemas change in every direction, earlier states are restored, releases
- * are pinned, and the retention passes. The model forgets nothing, so none of this may change the
- * result of a merge.
+ * from earlier commits, schemas change in every direction, earlier states are restored, commits are
+ * tagged, reverted and cherry-picked, releases are pinned, and the retention passes. The model
+ * forgets nothing, so none of this may change the result of a merge. At the end, a dump and a fork
+ * have the same states.
  */
 class MergeModelTest {
     private static final int ROWS = 5;
     private static final int BRANCHES = 5;
     private static final int STEPS = 70;
-    private static final Object UNSETTLED = "unsettled";
 
     @TempDir private Path folder;
 
@@ -102,67 +111,23 @@ class MergeModelTest {
                         "soft drop",
                         "obstacle",
                         "dropped write",
-                        "converted side");
-    }
-
-    /**
-     * A commit of the model.
-     *
-     * @param rows by key, with their other values by property
-     */
-    private record Version(
-            int number,
-            CommitTimestamp commit,
-            List<Version> parents,
-            Map<String, Map<String, Object>> rows,
-            ModelSchema schema) {
-        /** The rows in another schema; none if that has another key. */
-        Map<String, Map<String, Object>> rowsIn(ModelSchema other) {
-            var converted = new TreeMap<String, Map<String, Object>>();
-            if (other.type() == schema.type()) {
-                rows.forEach(
-                        (key, row) -> converted.put(key, schema.convert(row, other, this::had)));
-            }
-            return converted;
-        }
-
-        private boolean had(ModelSchema.Column column) {
-            return reach().stream()
-                    .anyMatch(each ->
-                            each.schema().type() == schema.type() && each.schema().has(column));
-        }
-
-        Set<Version> reach() {
-            var reach = new HashSet<Version>();
-            var open = new ArrayList<>(List.of(this));
-            while (!open.isEmpty()) {
-                Version next = open.removeLast();
-                if (reach.add(next)) {
-                    open.addAll(next.parents());
-                }
-            }
-            return reach;
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Version version && version.number == number;
-        }
-
-        @Override
-        public int hashCode() {
-            return number;
-        }
+                        "converted side",
+                        "revert",
+                        "cherry-pick",
+                        "revert of a schema",
+                        "merged tag");
     }
 
     /** The same commits in the graph and in the model. */
     private static final class GraphAndModel {
         private final Store store;
+        private final Graphs graphs;
         private final Graph graph;
         private final Queries queries;
         private final Random random;
         private final String context;
         private final Map<String, Version> heads = new TreeMap<>();
+        private final Map<String, Version> tags = new TreeMap<>();
         private final Map<String, String> parents = new TreeMap<>();
 
         /** The release of each branch, after its predecessor. */
@@ -180,13 +145,16 @@ class MergeModelTest {
 
         private boolean forkedEarlier;
 
+        /** A revert can drop a property, so the schema then changes in both directions. */
+        private boolean picked;
+
         GraphAndModel(Store store, LoadRequest.Limits limits, Random random, String context) {
             this.store = store;
             this.random = random;
             this.context = context;
             evolves = random.nextInt(3) > 0;
             var environment = Environment.system();
-            var graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
+            graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
             graph =
                     graphs.create(
                             new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
@@ -218,7 +186,10 @@ class MergeModelTest {
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
-                    switch (random.nextInt(evolves ? 28 : 24)) {
+                    switch (random.nextInt(-5, evolves ? 28 : 24)) {
+                        case -5 -> tag("t" + random.nextInt(3), branch);
+                        case -4, -3 -> pick(MergeRequest.Source.REVERT, branch, branch);
+                        case -2, -1 -> pick(MergeRequest.Source.CHERRY_PICK, one(), branch);
                         case 0, 1, 2 -> fork("b" + random.nextInt(BRANCHES), branch);
                         case 3, 4 -> delete(branch);
                         case 5 ->
@@ -237,6 +208,8 @@ class MergeModelTest {
                 }
                 heads.keySet().forEach(this::check);
                 heads.keySet().forEach(this::checkHistory);
+                tags.forEach(this::checkTag);
+                checkCopies();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(context + "\n" + String.join("\n", story), e);
             }
@@ -280,6 +253,84 @@ class MergeModelTest {
             heads.put(name, at);
             parents.put(name, from);
             check(name);
+        }
+
+        /** Creates the tag. If it exists, it is merged into the branch or deleted. */
+        private void tag(String name, String branch) {
+            Version tagged = tags.get(name);
+            if (tagged == null) {
+                story.add("tag %s as %s".formatted(branch, name));
+                var request = CreateBranch.of(name, "ann").from(new ViewAddress.Head(branch));
+                store.transact(tx -> {
+                    graph.createTag(tx, request, "", Branch.Quota.NONE);
+                    return name;
+                });
+                tags.put(name, head(branch));
+                return;
+            }
+            checkTag(name, tagged);
+            if (random.nextBoolean()) {
+                seen.add("merged tag");
+                merge(name, tagged, branch);
+            } else {
+                story.add("delete " + name);
+                store.transact(tx -> graph.deleteTag(tx, name));
+                graph.purgeDeletedBranches();
+                tags.remove(name);
+            }
+        }
+
+        private void checkTag(String name, Version tagged) {
+            assertThat(graph.tag(name).commit()).isEqualTo(tagged.commit());
+            checkStored(new ViewAddress.Head(name), tagged);
+            checkRead(new ViewAddress.Head(name), tagged);
+        }
+
+        private void checkCopies() {
+            var dump = new ByteArrayOutputStream();
+            graphs.dump(
+                    graph,
+                    List.of(),
+                    line -> {
+                        dump.writeBytes(line);
+                        dump.write('\n');
+                    });
+            Graph copy =
+                    publish(
+                            "copy",
+                            graphs.stageDump(
+                                    new ByteArrayInputStream(dump.toByteArray()), List.of()));
+            if (collected) {
+                var _ = store.collect();
+            }
+            Stream.of(heads, tags)
+                    .forEach(named ->
+                            named.forEach((name, version) ->
+                                    checkStored(copy, new ViewAddress.Head(name), version)));
+            for (Version each = head(one());
+                    !collected && !each.parents().isEmpty();
+                    each = each.parents().getFirst()) {
+                checkStored(copy, new ViewAddress.AtCommit(each.commit()), each);
+            }
+            String forked = one();
+            Graph fork =
+                    publish("fork", graphs.stageFork(graph, new ViewAddress.Head(forked), _ -> {}));
+            assertThat(
+                            queries.run(
+                                            fork,
+                                            ViewAddress.MAIN,
+                                            request(
+                                                    "MATCH (p:P) RETURN properties(p) ORDER BY p.name"))
+                                    .rows())
+                    .<Object>map(row -> row.getFirst())
+                    .isEqualTo(visible(head(forked)));
+        }
+
+        private Graph publish(String name, Graphs.Staged staged) {
+            try (staged) {
+                return graphs.open(
+                        store.transact(tx -> graphs.publish(tx, staged, "t", name, "ann")));
+            }
         }
 
         private void delete(String branch) {
@@ -503,8 +554,12 @@ class MergeModelTest {
         }
 
         private void checkStored(ViewAddress address, Version version) {
-            try (GraphView view = graph.view(address)) {
-                assertThat(ModelSchema.of(view.schema(), graph)).isEqualTo(version.schema());
+            checkStored(graph, address, version);
+        }
+
+        private static void checkStored(Graph of, ViewAddress address, Version version) {
+            try (GraphView view = of.view(address)) {
+                assertThat(ModelSchema.of(view.schema(), of)).isEqualTo(version.schema());
                 NodeType type = view.schema().node("P").orElseThrow();
                 var stored = new ArrayList<Object>();
                 for (Node node : view.nodes(type)) {
@@ -540,34 +595,82 @@ class MergeModelTest {
         }
 
         private void merge(String from, String into) {
-            if (from.equals(into)) {
+            if (!from.equals(into)) {
+                merge(from, head(from), into);
+            }
+        }
+
+        private void merge(String from, Version theirs, String into) {
+            story.add("merge %s into %s (%d)".formatted(from, into, versions));
+            Version ours = head(into);
+            merge(
+                    MergeRequest.of(from, into, "ann"),
+                    theirs,
+                    schema -> base(ours.reach(), theirs.reach(), schema));
+        }
+
+        /** Reverts or repeats a commit in the log of a branch. */
+        private void pick(MergeRequest.Source source, String from, String into) {
+            Version commit = head(from);
+            while (random.nextInt(3) > 0 && !commit.parents().isEmpty()) {
+                commit = commit.parents().getFirst();
+            }
+            if (collected || commit.parents().isEmpty()) {
                 return;
             }
+            story.add("%s %d on %s (%d)".formatted(source.verb(), commit.number(), into, versions));
+            boolean reverts = source == MergeRequest.Source.REVERT;
+            Version before = commit.parents().getFirst();
             Version ours = head(into);
-            Version theirs = head(from);
-            story.add("merge %s into %s (%d)".formatted(from, into, versions));
+            merge(
+                    MergeRequest.of(commit.commit().toString(), into, "ann").source(source),
+                    reverts ? before : commit,
+                    (reverts ? commit : before)::rowsIn);
+            if (!head(into).equals(ours)) {
+                seen.add(
+                        source.verb()
+                                + (head(into).schema().equals(ours.schema())
+                                        ? ""
+                                        : " of a schema"));
+            }
+            if (reverts && commit.equals(ours) && !head(into).equals(ours)) {
+                assertThat(head(into).schema().columns())
+                        .hasSameElementsAs(before.schema().columns());
+                assertThat(head(into).rows()).isEqualTo(before.rows());
+            }
+        }
+
+        /**
+         * @param base its rows in a schema
+         */
+        private void merge(
+                MergeRequest asked,
+                Version theirs,
+                Function<ModelSchema, Map<String, Map<String, Object>>> base) {
+            String into = asked.into();
+            Version ours = head(into);
+            boolean isPick = asked.source() != MergeRequest.Source.BRANCH;
+            picked |= isPick;
             MergePreview preview;
             try {
-                preview = graph.previewMerge(from, into);
+                preview = graph.previewMerge(asked, MergePreview.Page.FIRST);
             } catch (HedgerowException e) {
                 // a fork from the past can have a base that nothing has protected
                 if ((e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier)
-                        || (evolves && String.valueOf(e.getMessage()).contains("' both "))) {
+                        || ((evolves || picked)
+                                && String.valueOf(e.getMessage())
+                                        .matches(".*(' both |builds on a schema).*"))) {
                     return;
                 }
                 throw e;
             }
             ModelSchema schema = ModelSchema.of(preview.schema(), graph);
-            var rows =
-                    merged(
-                            base(ours.reach(), theirs.reach(), schema),
-                            ours.rowsIn(schema),
-                            theirs.rowsIn(schema));
-            Set<String> lostHere = lost(ours, theirs, schema);
-            Set<String> lostThere = lost(theirs, ours, schema);
+            var rows = merged(base.apply(schema), ours.rowsIn(schema), theirs.rowsIn(schema));
+            Set<String> lostHere = lost(ours, base.apply(ours.schema()), schema);
+            Set<String> lostThere = lost(theirs, base.apply(theirs.schema()), schema);
             var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());
             if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
-                if (evolves) {
+                if (evolves || picked) {
                     return;
                 }
                 // the base of several bases can be gone: then what they dispute is a conflict
@@ -578,7 +681,7 @@ class MergeModelTest {
                             Stream.of(conflicts(rows), lostHere, lostThere)
                                     .flatMap(Set::stream)
                                     .toList());
-            var request = MergeRequest.of(from, into, "ann");
+            MergeRequest request = asked;
             boolean take = random.nextBoolean();
             if (!found.isEmpty()) {
                 refused++;
@@ -595,7 +698,7 @@ class MergeModelTest {
                 seen.add("dropped write");
             }
             if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
-                merge(request, List.of(ours, theirs), rows);
+                merge(request, isPick ? List.of(ours) : List.of(ours, theirs), rows);
             } else {
                 assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
             }
@@ -617,155 +720,12 @@ class MergeModelTest {
                         seen.add("converted side");
                     }
                 }
-                if (!evolves) {
+                if (!evolves && !picked) {
                     sides.forEach(side ->
                             assertThat(side.schema().columns()).allMatch(head(into).schema()::has));
                 }
             }
             assertThat(head(into).rows()).isEqualTo(rows);
-        }
-
-        /**
-         * The conflicts for what a side has written to parts that the merged schema does not have.
-         */
-        private static Set<String> lost(Version side, Version other, ModelSchema merged) {
-            var lost = new TreeSet<String>();
-            var base = base(side.reach(), other.reach(), side.schema());
-            if (side.schema().type() != merged.type()) {
-                Stream.concat(base.keySet().stream(), side.rows().keySet().stream())
-                        .filter(key -> !Objects.equals(base.get(key), side.rows().get(key)))
-                        .forEach(lost::add);
-                return lost;
-            }
-            for (ModelSchema.Column column : side.schema().columns()) {
-                side.rows()
-                        .forEach((key, row) -> {
-                            Object before =
-                                    base.containsKey(key)
-                                            ? base.get(key).get(column.name())
-                                            : column.filler().orElse(null);
-                            if (!merged.keeps(side.schema(), column)
-                                    && row.containsKey(column.name())
-                                    && !row.get(column.name()).equals(before)) {
-                                lost.add(key + "." + column.name());
-                            }
-                        });
-            }
-            return lost;
-        }
-
-        private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
-            rows.computeIfAbsent(conflict.entity().toString(), _ -> new TreeMap<>())
-                    .put(conflict.property().orElse(""), UNSETTLED);
-        }
-
-        private static Set<String> conflicts(Map<String, Map<String, Object>> rows) {
-            var conflicts = new TreeSet<String>();
-            rows.forEach((key, row) ->
-                    row.forEach((property, value) -> {
-                        if (value.equals(UNSETTLED)) {
-                            conflicts.add(property.isEmpty() ? key : key + "." + property);
-                        }
-                    }));
-            return conflicts;
-        }
-
-        private static void settle(
-                Map<String, Map<String, Object>> rows, Map<String, Map<String, Object>> side) {
-            for (String key : List.copyOf(rows.keySet())) {
-                Map<String, Object> row = Objects.requireNonNull(rows.get(key));
-                Map<String, Object> requested = side.get(key);
-                if (row.containsKey("")) {
-                    if (requested == null) {
-                        rows.remove(key);
-                    } else {
-                        rows.put(key, requested);
-                    }
-                    continue;
-                }
-                for (String property : List.copyOf(row.keySet())) {
-                    if (Objects.equals(row.get(property), UNSETTLED)) {
-                        Object value = requested == null ? null : requested.get(property);
-                        if (value == null) {
-                            row.remove(property);
-                        } else {
-                            row.put(property, value);
-                        }
-                    }
-                }
-            }
-        }
-
-        /** The best common ancestors of two sets of commits, newest first. */
-        private static List<Version> best(Set<Version> one, Set<Version> other) {
-            var common = new HashSet<>(one);
-            common.retainAll(other);
-            var best = new HashSet<>(common);
-            common.forEach(version -> version.parents().forEach(best::remove));
-            return best.stream()
-                    .sorted(Comparator.comparingInt(Version::number).reversed())
-                    .toList();
-        }
-
-        /** The best common ancestors, merged with each other. */
-        private static Map<String, Map<String, Object>> base(
-                Set<Version> one, Set<Version> other, ModelSchema schema) {
-            List<Version> best = best(one, other);
-            Map<String, Map<String, Object>> rows = best.getFirst().rowsIn(schema);
-            Set<Version> reach = best.getFirst().reach();
-            for (Version next : best.subList(1, best.size())) {
-                rows = merged(base(reach, next.reach(), schema), rows, next.rowsIn(schema));
-                reach = new HashSet<>(reach);
-                reach.addAll(next.reach());
-            }
-            return rows;
-        }
-
-        private static Map<String, Map<String, Object>> merged(
-                Map<String, Map<String, Object>> base,
-                Map<String, Map<String, Object>> ours,
-                Map<String, Map<String, Object>> theirs) {
-            var merged = new TreeMap<String, Map<String, Object>>();
-            Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
-                    .forEach(key -> {
-                        var row = mergedRow(base.get(key), ours.get(key), theirs.get(key));
-                        if (row != null) {
-                            merged.put(key, new TreeMap<>(row));
-                        }
-                    });
-            return merged;
-        }
-
-        private static @Nullable Map<String, Object> mergedRow(
-                @Nullable Map<String, Object> base,
-                @Nullable Map<String, Object> ours,
-                @Nullable Map<String, Object> theirs) {
-            if (Objects.equals(ours, theirs) || Objects.equals(theirs, base)) {
-                return ours;
-            }
-            if (Objects.equals(ours, base)) {
-                return theirs;
-            }
-            if (ours == null || theirs == null) {
-                var row = new TreeMap<String, Object>(ours == null ? theirs : ours);
-                row.put("", UNSETTLED);
-                return row;
-            }
-            var row = new TreeMap<String, Object>();
-            Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
-                    .forEach(property -> {
-                        Object before = base == null ? null : base.get(property);
-                        Object our = ours.get(property);
-                        Object their = theirs.get(property);
-                        Object value =
-                                Objects.equals(our, their) || Objects.equals(their, before)
-                                        ? our
-                                        : Objects.equals(our, before) ? their : UNSETTLED;
-                        if (value != null) {
-                            row.put(property, value);
-                        }
-                    });
-            return row;
         }
     }
 }

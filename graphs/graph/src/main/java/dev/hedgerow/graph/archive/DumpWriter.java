@@ -40,6 +40,15 @@ public final class DumpWriter {
         var pins = new ArrayList<Store.Snapshot>();
         try (var now = store.snapshot()) {
             store.catchUp();
+            for (BranchRecord branch : BranchRecord.named(now, context.id())) {
+                if (branch.pendingVersion() != 0) {
+                    // the dump would have the pending schema without the operation that ends it
+                    throw HedgerowException.of(
+                            Failure.LOCKED,
+                            "The schema of '%s' is being changed: dump the graph when that has ended"
+                                    .formatted(branch.name()));
+                }
+            }
             Map<Key, CommitTimestamp> protections = scope(now, context).protections(now);
             // a branch that is deleted meanwhile must not take its fork point out of the dump
             new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));

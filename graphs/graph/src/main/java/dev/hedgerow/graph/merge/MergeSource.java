@@ -13,7 +13,6 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
-import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -232,18 +231,8 @@ sealed interface MergeSource {
         }
 
         private SchemaMerge.Result schema(Reader reader, BranchRecord into) {
-            int from = base.recordOf(context.id(), baseState.branch()).schemaVersion();
-            int to = theirs.recordOf(context.id(), theirState.branch()).schemaVersion();
-            if (from != to
-                    || !SchemaVersions.ancestors(reader, context.id(), into.schemaVersion())
-                            .contains(to)) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "%s has another schema than '%s': merge its branch"
-                                .formatted(commit.id(), into.name()));
-            }
-            var rows = context.rows(into.schemaVersion());
-            return new SchemaMerge.Result(rows.schema(), rows, false, List.of());
+            return SchemaMerge.picked(
+                    reader, context, request, into, base.schemaVersion(), theirs.schemaVersion());
         }
 
         @Override

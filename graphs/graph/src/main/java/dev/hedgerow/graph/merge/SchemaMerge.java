@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
@@ -101,9 +102,7 @@ final class SchemaMerge {
             Reader reader, GraphContext graphContext, BranchRecord branch, int earlier) {
         RowMapper present = graphContext.rows(branch.schemaVersion());
         Schema then = graphContext.rows(earlier).schema();
-        if (earlier == branch.schemaVersion()
-                || Schemas.compare(then, present.schema()).stream()
-                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE)) {
+        if (hasOnlyGrown(then, present.schema())) {
             return new Result(present.schema(), present, false, List.of());
         }
         Schema restored =
@@ -156,6 +155,75 @@ final class SchemaMerge {
                     "'%s' and '%s' both %s, then merge"
                             .formatted(from.name(), into.name(), e.getMessage()));
         }
+    }
+
+    /**
+     * The schema after a revert or cherry-pick: the target's, with the difference between the
+     * states around the commit.
+     *
+     * @throws HedgerowException WRONG_STATE if the target lacks what the commit builds on, or has
+     *     changed the same part
+     */
+    static Result picked(
+            Reader reader,
+            GraphContext graphContext,
+            MergeRequest request,
+            BranchRecord into,
+            int base,
+            int theirs) {
+        RowMapper present = graphContext.rows(into.schemaVersion());
+        Schema target = present.schema();
+        Set<Integer> known = SchemaVersions.ancestors(reader, graphContext.id(), target.version());
+        int common =
+                SchemaVersions.ancestors(reader, graphContext.id(), base).stream()
+                        .filter(known::contains)
+                        .max(Integer::compare)
+                        .orElseThrow();
+        Schema before = graphContext.rows(base).schema();
+        if (!hasOnlyGrown(graphContext.rows(common).schema(), before)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s builds on a schema change that '%s' does not have: merge its branch instead"
+                            .formatted(request.from(), into.name()));
+        }
+        var unchanged = new Result(target, present, false, List.of());
+        if (base == theirs) {
+            return unchanged;
+        }
+        var merge =
+                new SchemaMerge(
+                        before,
+                        target,
+                        graphContext.rows(theirs).schema(),
+                        number -> firstVersion(graphContext, number));
+        var history = new SchemaHistory(graphContext);
+        try {
+            Schema merged = merge.merged(SchemaVersions.newest(reader, graphContext.id()) + 1);
+            if (Schemas.compare(target, merged).isEmpty()) {
+                return unchanged;
+            }
+            // the entries of rules that come back are gone, so these get new numbers
+            Schema result =
+                    request.source() == MergeRequest.Source.REVERT
+                            ? Schemas.restored(merged, target, history.all(reader))
+                            : merged;
+            checkStored(result);
+            checkDeclarations(result);
+            merge.checkInputs(history, result);
+            known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, result));
+            return new Result(target, new RowMapper(result), true, List.of(target.version()));
+        } catch (BothChanged e) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "'%s' and '%s' both %s, or use 'schema apply' instead"
+                            .formatted(request.from(), into.name(), e.getMessage()));
+        }
+    }
+
+    private static boolean hasOnlyGrown(Schema before, Schema after) {
+        return before.version() == after.version()
+                || Schemas.compare(before, after).stream()
+                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
     }
 
     /** Checks that neither side has dropped a property that the other one has converted. */
