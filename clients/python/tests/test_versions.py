@@ -87,4 +87,5 @@ def test_secret_of_a_token_is_not_printed(db: hedgerow.Client) -> None:
 
 
 def test_empty_schema_is_no_file(db: hedgerow.Client) -> None:
-    assert db.create_graph("without-types", "").schema().nodes == ()
+    with pytest.raises(hedgerow.InvalidDataError, match="there is no type in the schema"):
+        db.create_graph("without-types", "")
