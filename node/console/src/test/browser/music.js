@@ -37,6 +37,12 @@ const SCHEMA = [
 const write = async (at, message, cypher) => (await api("POST", `${MUSIC}/query`, { at, message, cypher })).commit;
 const price = async (id) => (await api("GET", `${MUSIC}/nodes/Track/${id}`)).node.properties.price;
 
+async function overlapping(parts) {
+    const boxes = await parts.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+    const overlaps = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    return boxes.filter((one) => boxes.some((other) => overlaps(one, other)));
+}
+
 await api("POST", "/v1/graphs", { name: "music", schema: SCHEMA });
 const ids = Array.from({ length: ROWS }, (_, index) => index + 1);
 const ops = [
@@ -86,15 +92,8 @@ await step("the overview has a diagram in which no box covers another, and the o
     await page.goto(link("/g/music"));
     await page.getByRole("link", { name: /New prices/ }).waitFor();
     await page.locator(".box").first().waitFor();
-    const boxes = await page
-        .locator(".box rect")
-        .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
-    const overlaps = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    assert.equal(boxes.length, TYPES.length);
-    assert.deepEqual(
-        boxes.filter((one) => boxes.some((other) => overlaps(one, other))),
-        [],
-    );
+    assert.equal(await page.locator(".box").count(), TYPES.length);
+    assert.deepEqual(await overlapping(page.locator(".box rect")), []);
     await checkAccessibility("music overview");
 });
 
@@ -114,6 +113,13 @@ await step("a review groups equal changes, names the ends of edges and marks wha
     await page.locator(".change-group", { hasText: "15 × Track" }).getByText("price 0.99 → 1.29").waitFor();
     await page.getByText(/Playlist number 5,.* → Track number 5,/).waitFor();
     assert.deepEqual(await page.locator(".row-values .changed code").allTextContents(), ["name"]);
+    await page.getByRole("button", { name: "Next change" }).click();
+    await page.getByText("Change 2 of 16").waitFor();
+    await page.getByRole("button", { name: "Draw G" }).click();
+    const nodes = page.getByRole("dialog").locator("svg a");
+    await nodes.nth(15).waitFor();
+    assert.deepEqual(await overlapping(nodes), []);
+    await page.keyboard.press("Escape");
     await checkAccessibility("music review");
 });
 

@@ -53,3 +53,20 @@ export function arrange(points: Point[], pairs: [number, number][], spring: numb
         });
     }
 }
+
+/** Moves points outwards until each has a free rectangle of this size around it. The first ones stay. */
+export function separate(points: Point[], width: number, height: number): void {
+    points.forEach((point, index) => {
+        const { x, y } = point;
+        const earlier = points.slice(0, index);
+        for (
+            let step = 1;
+            earlier.some((other) => Math.abs(other.x - point.x) < width && Math.abs(other.y - point.y) < height);
+            step++
+        ) {
+            // a spiral around the place that the forces gave it
+            point.x = x + 0.2 * width * Math.sqrt(step) * Math.cos(step * 2.39996);
+            point.y = y + 0.2 * height * Math.sqrt(step) * Math.sin(step * 2.39996);
+        }
+    });
+}

@@ -1,7 +1,9 @@
 /** Draws changed rows with their neighbours. Signs, rings and dashes say what the colours say. */
+import { useId, useState } from "react";
 import { useQuery } from "@tanstack/react-query";
-import { X } from "lucide-react";
+import { ChevronRight, X } from "lucide-react";
 import type { Change, Schema } from "../base/api";
+import { useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Loaded } from "../base/parts";
 import { address, go } from "../base/place";
@@ -19,8 +21,23 @@ const signs: Record<State, string> = { added: "+", changed: "~", removed: "−",
 
 const shortened = (text: string): string => (text.length > CAPTION_MAX ? `${text.slice(0, CAPTION_MAX - 1)}…` : text);
 
-/** @param named whether there is room for the types of changed relationships */
-function Edge({ edge, from, to, named }: { edge: ChangedEdge; from: ChangedNode; to: ChangedNode; named: boolean }) {
+/**
+ * @param named whether there is room for the types of changed relationships
+ * @param heads begins the ids of the arrowheads
+ */
+function Edge({
+    edge,
+    from,
+    to,
+    named,
+    heads,
+}: {
+    heads: string;
+    edge: ChangedEdge;
+    from: ChangedNode;
+    to: ChangedNode;
+    named: boolean;
+}) {
     const dx = to.x - from.x;
     const dy = to.y - from.y;
     const length = Math.hypot(dx, dy) || 1;
@@ -34,7 +51,7 @@ function Edge({ edge, from, to, named }: { edge: ChangedEdge; from: ChangedNode;
     return (
         <g className={`line ${edge.state}`}>
             <title>{`${edge.type}: ${from.caption} → ${to.caption}${edge.state === "same" ? "" : `, ${edge.state}`}`}</title>
-            <path d={path} markerEnd={`url(#to-${edge.state})`} />
+            <path d={path} markerEnd={`url(#${heads}-${edge.state})`} />
             {edge.state !== "same" && (
                 <text x={(x1 + 2 * cx + x2) / 4} y={(y1 + 2 * cy + y2) / 4 + 4}>
                     {signs[edge.state]} {named && edge.type}
@@ -51,7 +68,7 @@ function Node({ graph, at, schema, node }: { graph: string; at: string; schema: 
             <a
                 href={address(place)}
                 className={`${hue(schema, node.type)} ${node.state}`}
-                aria-label={`${node.type} ${node.caption}${node.state === "same" ? "" : `, ${node.state}`}`}
+                aria-label={`${node.type} ${[node.caption, node.properties.join(", ")].map(shortened).join(" ").trim()}${node.state === "same" ? "" : `, ${node.state}`}`}
                 onClick={(event) => {
                     if (!event.ctrlKey && !event.metaKey && !event.shiftKey) {
                         event.preventDefault();
@@ -64,7 +81,7 @@ function Node({ graph, at, schema, node }: { graph: string; at: string; schema: 
                 <text className="sign" y="5">
                     {signs[node.state]}
                 </text>
-                <text y={RADIUS + 20}>{shortened(node.caption)}</text>
+                <text y={RADIUS + 20}>{`${shortened(node.caption)} `}</text>
                 {node.properties.length > 0 && (
                     <text className="properties" y={RADIUS + 34}>
                         {shortened(node.properties.join(", "))}
@@ -78,6 +95,7 @@ function Node({ graph, at, schema, node }: { graph: string; at: string; schema: 
 const STATES: State[] = ["added", "changed", "removed", "same"];
 
 function Picture({ of, graph, branches, schema }: { of: Neighbourhood; graph: string } & Shown) {
+    const heads = useId();
     const nodes = new Map(of.nodes.map((node) => [node.id, node]));
     const named = of.edges.filter((edge) => edge.state !== "same").length <= NAMED_MAX;
     const xs = of.nodes.map((node) => node.x);
@@ -95,7 +113,7 @@ function Picture({ of, graph, branches, schema }: { of: Neighbourhood; graph: st
                 {STATES.map((state) => (
                     <marker
                         key={state}
-                        id={`to-${state}`}
+                        id={`${heads}-${state}`}
                         className={state}
                         viewBox="0 0 8 8"
                         refX="7"
@@ -110,7 +128,14 @@ function Picture({ of, graph, branches, schema }: { of: Neighbourhood; graph: st
                 ))}
             </defs>
             {of.edges.map((edge) => (
-                <Edge key={edge.id} edge={edge} named={named} from={nodes.get(edge.from)!} to={nodes.get(edge.to)!} />
+                <Edge
+                    key={edge.id}
+                    edge={edge}
+                    named={named}
+                    heads={heads}
+                    from={nodes.get(edge.from)!}
+                    to={nodes.get(edge.to)!}
+                />
             ))}
             {of.nodes.map((node) => (
                 <Node
@@ -181,5 +206,46 @@ export function ChangeDrawing({
                 </p>
             )}
         </Dialog>
+    );
+}
+
+/** The neighbourhood of one change after the other, beside the review. */
+export function DrawingCard({
+    graph,
+    review,
+    version,
+    changes,
+    ...shown
+}: Shown & { graph: string; review: string; version: string; changes: Change[] }) {
+    const [turned, setTurned] = useState(0);
+    const target = useSchema(graph, shown.branches.into).data;
+    const index = turned % Math.max(1, changes.length);
+    const one = changes.slice(index, index + 1);
+    const found = useQuery({
+        queryKey: ["neighbourhood", graph, review, version, one],
+        queryFn: ({ signal }) => neighbourhood(graph, review, [shown.schema, target!], one, signal),
+        enabled: target !== undefined && one.length > 0,
+    });
+    return (
+        found.data &&
+        one.length > 0 && (
+            <section className="card change-drawing small-drawing" aria-label="One change in the graph">
+                <header>
+                    <b>
+                        Change {index + 1} of {count(changes.length)}
+                    </b>
+                    <span className="space" />
+                    <button
+                        type="button"
+                        className="icon"
+                        aria-label="Next change"
+                        onClick={() => setTurned(index + 1)}
+                    >
+                        <ChevronRight />
+                    </button>
+                </header>
+                <Picture of={found.data} graph={graph} {...shown} />
+            </section>
+        )
     );
 }

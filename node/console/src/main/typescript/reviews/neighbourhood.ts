@@ -1,6 +1,6 @@
 /** The changed part of a graph: the rows that a merge changes, and the nodes that are related to them. */
 import type { Change, Comparison, Counts, Json, NodeType, Schema } from "../base/api";
-import { type Point, arrange } from "../base/forces";
+import { type Point, arrange, separate } from "../base/forces";
 import { graphPath } from "../base/data";
 import { Problem, lineGroups, send } from "../base/request";
 import { type EdgeCell, type NodeCell, caption, cell, keyText, marked } from "../base/values";
@@ -38,6 +38,8 @@ export interface Neighbourhood {
 const NODES_MAX = 150;
 const ROWS_MAX = 100;
 const SPRING = 130;
+/** The most that a node needs with its labels. */
+const ROOM = { width: 165, height: 72 };
 
 const states: Record<Change["op"], State> = { insert: "added", update: "changed", delete: "removed" };
 
@@ -249,6 +251,16 @@ function placed({ nodes, edges, partial }: Collection): Neighbourhood {
         all,
         shown.filter(({ from, to }) => from !== to).map(({ from, to }) => [index.get(from)!, index.get(to)!]),
         SPRING,
+    );
+    separate(
+        all,
+        Math.min(
+            ROOM.width,
+            44 +
+                6.5 *
+                    Math.max(0, ...all.map((each) => Math.max(each.caption.length, each.properties.join(", ").length))),
+        ),
+        ROOM.height,
     );
     return { nodes: all, edges: shown, partial };
 }

@@ -9,7 +9,9 @@ import { Bar } from "../frame";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
 import { useChanges, useComparisons, useConflicts, useReview } from "./data";
+import { DrawingCard } from "./drawing";
 import { EffectSections, SchemaSection } from "./effect";
+import { ReviewTabs } from "./tabs";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
 
 const COMMITS = 8;
@@ -132,6 +134,7 @@ function OpenReview({
         <div className="review-body">
             <div className="review-main">
                 <Heading review={review} />
+                <ReviewTabs effect={effect} conflicts={conflicts.data?.pages[0]!.total ?? 0} />
                 {moved && (
                     <p className="moved" role="status">
                         {committed
@@ -187,6 +190,14 @@ function OpenReview({
                     effect={{ ...effect, ...shown(seen) }}
                     isCurrent={!moved}
                     mayMerge={may(review.into, "merge")}
+                />
+                <DrawingCard
+                    graph={graph}
+                    review={review.id}
+                    version={version}
+                    branches={review}
+                    schema={schema}
+                    changes={changes.data?.pages.flatMap((page) => page.changes) ?? []}
                 />
                 <CommitCard
                     graph={graph}

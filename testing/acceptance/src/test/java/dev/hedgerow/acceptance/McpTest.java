@@ -1,6 +1,7 @@
 package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
@@ -219,7 +220,7 @@ class McpTest {
         assertThat(agent.tool("create_graph").arguments(pets).call().isError()).isTrue();
         assertThat(
                         content(
-                                        client(node.token())
+                                        client(node.token().orElseThrow())
                                                 .build()
                                                 .tool("create_graph")
                                                 .arguments(pets)
@@ -227,6 +228,24 @@ class McpTest {
                                 .path("name")
                                 .asString())
                 .isEqualTo(name + "-pets");
+    }
+
+    @Test
+    void schemaIsAResourceAndBeginsAPrompt() {
+        McpSyncClient agent = client(agentToken).build();
+        String uri = "hedgerow://schemas/" + name;
+
+        assertThat(JSON.valueToTree(agent.resources().list()).findValuesAsString("uri"))
+                .contains(uri);
+        assertThat(agent.resource(uri).read().toString()).contains("node Person");
+        assertThat(
+                        agent.prompt("ask_graph")
+                                .arguments(Map.of("graph", name, "question", "Who is in Bonn?"))
+                                .get()
+                                .toString())
+                .contains("node Person", "Who is in Bonn?");
+        assertThatThrownBy(() -> agent.resource(uri + "-none").read())
+                .hasMessageContaining("There is no graph");
     }
 
     @Test
@@ -368,6 +387,15 @@ class McpTest {
                         .build();
         try (var earlier = io.modelcontextprotocol.client.McpClient.sync(transport).build()) {
             earlier.initialize();
+            assertThat(
+                            earlier.readResource(
+                                            io.modelcontextprotocol.spec.McpSchema
+                                                    .ReadResourceRequest.builder(
+                                                            "hedgerow://schemas/" + name)
+                                                    .build())
+                                    .toString())
+                    .contains("node Person");
+            assertThat(earlier.listPrompts().prompts()).hasSize(2);
             assertThat(earlier.listTools().tools())
                     .extracting(io.modelcontextprotocol.spec.McpSchema.Tool::name)
                     .containsExactlyInAnyOrderElementsOf(tools);

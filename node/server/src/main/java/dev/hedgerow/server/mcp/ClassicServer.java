@@ -6,16 +6,22 @@ import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
 import io.modelcontextprotocol.server.McpServer;
+import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncPromptSpecification;
+import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncResourceTemplateSpecification;
 import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.server.McpStatelessServerHandler;
+import io.modelcontextprotocol.spec.McpError;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
 import io.modelcontextprotocol.spec.McpStatelessServerTransport;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -34,11 +40,18 @@ final class ClassicServer {
                 McpServer.sync(transport)
                         .serverInfo("hedgerow", version)
                         .instructions(tools.catalog().instructions())
-                        .capabilities(McpSchema.ServerCapabilities.builder().tools(false).build())
+                        .capabilities(
+                                McpSchema.ServerCapabilities.builder()
+                                        .tools(false)
+                                        .resources(false, false)
+                                        .prompts(false)
+                                        .build())
                         .jsonMapper(json)
                         .jsonSchemaValidator(validator)
                         .validateToolInputs(true)
                         .immediateExecution(true)
+                        .resourceTemplates(List.of(schemas()))
+                        .prompts(GraphResources.TASKS.stream().map(this::prompt).toList())
                         .tools(tools.catalog().tools().stream().map(this::specification).toList())
                         .build();
     }
@@ -63,6 +76,71 @@ final class ClassicServer {
             McpTransportContext context, McpSchema.JSONRPCRequest request) {
         return Objects.requireNonNull(
                 Objects.requireNonNull(transport.handler).handleRequest(context, request).block());
+    }
+
+    private String withResources(
+            McpTransportContext context, Function<GraphResources, String> read) {
+        try {
+            return read.apply(new GraphResources(tools, ToolSet.caller(context)));
+        } catch (HedgerowException e) {
+            throw McpError.builder(McpSchema.ErrorCodes.INVALID_PARAMS)
+                    .message(String.valueOf(e.getMessage()))
+                    .build();
+        }
+    }
+
+    /** This library lists the same resources to every caller, so there is only their template. */
+    private SyncResourceTemplateSpecification schemas() {
+        return new SyncResourceTemplateSpecification(
+                McpSchema.ResourceTemplate.builder(GraphResources.TEMPLATE, "schema")
+                        .description(GraphResources.DESCRIPTION)
+                        .mimeType(GraphResources.MEDIA_TYPE)
+                        .build(),
+                (context, request) ->
+                        McpSchema.ReadResourceResult.builder(
+                                        List.of(
+                                                McpSchema.TextResourceContents.builder(
+                                                                request.uri(),
+                                                                withResources(
+                                                                        context,
+                                                                        each ->
+                                                                                each.schema(
+                                                                                        request
+                                                                                                .uri())))
+                                                        .mimeType(GraphResources.MEDIA_TYPE)
+                                                        .build()))
+                                .build());
+    }
+
+    private SyncPromptSpecification prompt(GraphResources.Task task) {
+        return new SyncPromptSpecification(
+                McpSchema.Prompt.builder(task.name())
+                        .description(task.description())
+                        .arguments(
+                                Stream.of("graph", task.argument())
+                                        .map(name ->
+                                                McpSchema.PromptArgument.builder(name)
+                                                        .required(true)
+                                                        .build())
+                                        .toList())
+                        .build(),
+                (context, request) -> {
+                    String text =
+                            withResources(
+                                    context,
+                                    each ->
+                                            each.prompt(
+                                                    task,
+                                                    request.arguments() == null
+                                                            ? Map.of()
+                                                            : request.arguments()));
+                    return McpSchema.GetPromptResult.builder(
+                                    List.of(
+                                            new McpSchema.PromptMessage(
+                                                    McpSchema.Role.USER,
+                                                    McpSchema.TextContent.builder(text).build())))
+                            .build();
+                });
     }
 
     private SyncToolSpecification specification(ToolDescription tool) {

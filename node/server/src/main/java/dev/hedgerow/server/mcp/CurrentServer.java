@@ -6,6 +6,7 @@ import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
 import io.modelcontextprotocol.modern.JsonRpc;
+import io.modelcontextprotocol.modern.McpException;
 import io.modelcontextprotocol.modern.McpSchema;
 import io.modelcontextprotocol.modern.McpSchema.CallToolOutcome;
 import io.modelcontextprotocol.modern.McpSchema.CallToolRequest;
@@ -21,13 +22,24 @@ import io.modelcontextprotocol.modern.server.McpRequestContext;
 import io.modelcontextprotocol.modern.server.McpServer;
 import io.modelcontextprotocol.modern.server.McpSyncResponse;
 import io.modelcontextprotocol.modern.server.McpTransportResponse;
+import io.modelcontextprotocol.modern.server.feature.McpSyncPrompt;
+import io.modelcontextprotocol.modern.server.feature.McpSyncPromptRepository;
+import io.modelcontextprotocol.modern.server.feature.McpSyncResource;
+import io.modelcontextprotocol.modern.server.feature.McpSyncResourceRepository;
 import io.modelcontextprotocol.modern.server.feature.McpSyncTool;
 import io.modelcontextprotocol.modern.server.feature.McpSyncToolRepository;
+import io.modelcontextprotocol.modern.server.feature.PromptsFeature;
+import io.modelcontextprotocol.modern.server.feature.PromptsPage;
+import io.modelcontextprotocol.modern.server.feature.ResourcesFeature;
+import io.modelcontextprotocol.modern.server.feature.ResourcesPage;
 import io.modelcontextprotocol.modern.server.feature.ToolsFeature;
 import io.modelcontextprotocol.modern.server.feature.ToolsPage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The server for clients of revision 2026-07-28, whose requests do not depend on each other. */
@@ -66,6 +78,15 @@ final class CurrentServer {
                                         CATALOG_MS,
                                         McpSchema.CacheScope.PUBLIC))
                         .feature(new TasksFeature(tools))
+                        .feature(
+                                ResourcesFeature.ofSync(
+                                        new Schemas(), json, 0, McpSchema.CacheScope.PRIVATE))
+                        .feature(
+                                PromptsFeature.ofSync(
+                                        new Prompts(),
+                                        json,
+                                        CATALOG_MS,
+                                        McpSchema.CacheScope.PUBLIC))
                         .build();
     }
 
@@ -93,6 +114,109 @@ final class CurrentServer {
                                     definition(tool),
                                     (call, request) -> McpSyncResponse.result(call(call, request))))
                     .orElse(null);
+        }
+    }
+
+    private <T> T withResources(McpRequestContext context, Function<GraphResources, T> read) {
+        try {
+            return read.apply(
+                    new GraphResources(tools, ToolSet.caller(context.transportContext())));
+        } catch (HedgerowException e) {
+            throw McpException.invalidParams(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private final class Schemas implements McpSyncResourceRepository {
+        @Override
+        public ResourcesPage list(McpRequestContext context, @Nullable String cursor) {
+            GraphResources.Page page =
+                    withResources(context, each -> each.graphs(Optional.ofNullable(cursor)));
+            return new ResourcesPage(
+                    page.graphs().stream()
+                            .map(name ->
+                                    McpSchema.Resource.builder(GraphResources.uri(name), name)
+                                            .description(GraphResources.DESCRIPTION)
+                                            .mimeType(GraphResources.MEDIA_TYPE)
+                                            .build())
+                            .toList(),
+                    page.next().orElse(null), 0L, McpSchema.CacheScope.PRIVATE);
+        }
+
+        @Override
+        public @Nullable McpSyncResource find(McpRequestContext context, String uri) {
+            return !GraphResources.isSchema(uri)
+                    ? null
+                    : McpSyncResource.of((call, _) ->
+                            McpSyncResponse.result(
+                                    McpSchema.ReadResourceResult.builder(
+                                                    List.of(
+                                                            McpSchema.TextResourceContents.builder(
+                                                                            uri,
+                                                                            withResources(
+                                                                                    call,
+                                                                                    each ->
+                                                                                            each
+                                                                                                    .schema(
+                                                                                                            uri)))
+                                                                    .mimeType(
+                                                                            GraphResources
+                                                                                    .MEDIA_TYPE)
+                                                                    .build()))
+                                            .build()));
+        }
+    }
+
+    private final class Prompts implements McpSyncPromptRepository {
+        @Override
+        public PromptsPage list(McpRequestContext context, @Nullable String cursor) {
+            return PromptsPage.of(GraphResources.TASKS.stream().map(this::definition).toList());
+        }
+
+        @Override
+        public @Nullable McpSyncPrompt find(McpRequestContext context, String name) {
+            return GraphResources.TASKS.stream()
+                    .filter(task -> task.name().equals(name))
+                    .findFirst()
+                    .map(task ->
+                            McpSyncPrompt.of(
+                                    definition(task),
+                                    (call, request) -> {
+                                        String text =
+                                                withResources(
+                                                        call,
+                                                        each ->
+                                                                each.prompt(
+                                                                        task,
+                                                                        request.arguments() == null
+                                                                                ? Map.of()
+                                                                                : request
+                                                                                        .arguments()));
+                                        return McpSyncResponse.result(
+                                                McpSchema.GetPromptResult.builder(
+                                                                List.of(
+                                                                        new McpSchema.PromptMessage(
+                                                                                McpSchema.Role.USER,
+                                                                                McpSchema
+                                                                                        .TextContent
+                                                                                        .builder(
+                                                                                                text)
+                                                                                        .build())))
+                                                        .build());
+                                    }))
+                    .orElse(null);
+        }
+
+        private McpSchema.Prompt definition(GraphResources.Task task) {
+            return McpSchema.Prompt.builder(task.name())
+                    .description(task.description())
+                    .arguments(
+                            Stream.of("graph", task.argument())
+                                    .map(name ->
+                                            McpSchema.PromptArgument.builder(name)
+                                                    .required(true)
+                                                    .build())
+                                    .toList())
+                    .build();
         }
     }
 

@@ -1,0 +1,40 @@
+/** The parts of a review with their numbers. All parts are on one page, so a tab scrolls to its part. */
+import type { ReviewEffect } from "../base/api";
+import { count } from "../base/format";
+import { Chip } from "../base/parts";
+import { changedRows } from "./neighbourhood";
+
+export function ReviewTabs({ effect, conflicts }: { effect: ReviewEffect; conflicts: number }) {
+    const { failedChecks, openConflicts, counts, schema } = effect;
+    const tabs = [
+        {
+            id: "effect",
+            title: "Effect",
+            exists: true,
+            note: failedChecks.length > 0 && <Chip tone="bad">{count(failedChecks.length)} failing</Chip>,
+        },
+        { id: "schema", title: "Schema", exists: schema.length > 0, note: schema.length || "same" },
+        {
+            id: "conflicts",
+            title: "Conflicts",
+            exists: conflicts > 0,
+            note: openConflicts > 0 ? <Chip tone="warn">{count(openConflicts)} open</Chip> : conflicts,
+        },
+        { id: "changes", title: "Changes", exists: true, note: count(changedRows(counts)) },
+    ];
+    return (
+        <div className="review-tabs" role="navigation" aria-label="Parts of the review">
+            {tabs.map(({ id, title, exists, note }) => (
+                <button
+                    key={id}
+                    type="button"
+                    disabled={!exists}
+
+                    onClick={() => document.getElementById(id)?.scrollIntoView()}
+                >
+                    {title} <span className="muted">{note}</span>
+                </button>
+            ))}
+        </div>
+    );
+}
