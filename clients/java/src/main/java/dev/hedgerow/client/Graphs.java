@@ -102,7 +102,69 @@ public final class Graphs {
         return transport.post("/v1/schema/apply", requested, null, Operation.class);
     }
 
-    /** Deletes the graph; the operation removes its files. */
+    /** The retention and the size of the graph. */
+    public Graph.Storage storage(String name) {
+        return transport.get(Paths.graph(name, "/storage").toString(), Graph.Storage.class);
+    }
+
+    /** Sets how many days old commits stay readable; empty for ever. */
+    public Graph.Storage retain(String name, Optional<Integer> days) {
+        return transport.put(
+                Paths.graph(name, "/retention").toString(),
+                new Graph.RetainGraph(days),
+                Graph.Storage.class);
+    }
+
+    /** Starts to remove the versions that the retention does not keep. */
+    public Operation compact(String name) {
+        return transport.post(
+                Paths.graph(name, "/compact").toString(), null, null, Operation.class);
+    }
+
+    /** Starts to erase a node with its edges from all history and all files. */
+    public Operation erase(String name, String type, List<String> key) {
+        return transport.post(
+                Paths.graph(name, "/erase").toString(),
+                new Graph.EraseNode(type, key),
+                null,
+                Operation.class);
+    }
+
+    /** Ends a graph at once, also a deleted one. The operation erases it from all files. */
+    public Operation purge(String name) {
+        return transport.delete(
+                Paths.graph(name, "").with("purge", Optional.of(true)).toString(),
+                null,
+                Operation.class);
+    }
+
+    /** The graphs that can be undeleted, over all pages. */
+    public List<Graph.Deleted> deleted() {
+        var graphs = new ArrayList<Graph.Deleted>();
+        Optional<String> after = Optional.empty();
+        do {
+            Paths path =
+                    Paths.of("/v1/deleted-graphs")
+                            .with("limit", Optional.of(PAGE))
+                            .with("after", after);
+            Graph.DeletedGraphPage page =
+                    transport.get(path.toString(), Graph.DeletedGraphPage.class);
+            graphs.addAll(page.graphs());
+            after = page.next();
+        } while (after.isPresent());
+        return graphs;
+    }
+
+    /** Brings a deleted graph back, with its own name or another one. */
+    public Graph undelete(String nameOrId, Optional<String> name) {
+        return transport.post(
+                Paths.graph(nameOrId, "/undelete").toString(),
+                new Graph.UndeleteGraph(name),
+                null,
+                Graph.class);
+    }
+
+    /** Deletes the graph. It can be undeleted for seven days. */
     public Operation delete(String name) {
         return transport.delete(Paths.graph(name, "").toString(), null, Operation.class);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.operations;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -13,6 +14,7 @@ import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.Limits;
 import dev.hedgerow.operations.record.OperationQueries;
 import dev.hedgerow.operations.record.OperationsContext;
+import dev.hedgerow.operations.record.RecordEraser;
 import dev.hedgerow.operations.record.Records;
 import dev.hedgerow.operations.record.Types;
 import dev.hedgerow.store.KeyRange;
@@ -234,6 +236,28 @@ public final class Operations {
     /** The result of a completed step. */
     public static <T> T result(RecordedStep step, Class<T> type) {
         return Json.read("result of " + step.name(), step.result(), type);
+    }
+
+    /** The result of an operation that has succeeded with one. */
+    public static <T> Optional<T> output(Operation operation, Class<T> type) {
+        return operation.output().map(json -> Json.read("result of " + operation.id(), json, type));
+    }
+
+    /**
+     * Erases ended operations with all versions of their records, events and steps, also those
+     * whose retention is over. It reads the records of all operations.
+     *
+     * @param isErased receives each version of a record; one match is enough
+     * @param upTo from {@link Store.Versions#settle}
+     * @return the number of erased operations
+     */
+    public int erase(Predicate<Operation> isErased, CommitTimestamp upTo) {
+        return new RecordEraser(operationsContext.store(), upTo).erase(isErased);
+    }
+
+    /** The keys that {@link #erase} changes, for {@link Store.Versions#purge}. */
+    public static KeyRange keys() {
+        return KeyRange.all(Keys.SPACE);
     }
 
     /** The request of the operation; empty if it has another type. */

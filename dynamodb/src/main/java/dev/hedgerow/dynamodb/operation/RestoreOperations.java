@@ -1,6 +1,5 @@
 package dev.hedgerow.dynamodb.operation;
 
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.dynamodb.access.ReadExecutor;
 import dev.hedgerow.dynamodb.access.RequestContext;
 import dev.hedgerow.dynamodb.access.TableResolver;
@@ -31,6 +30,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;

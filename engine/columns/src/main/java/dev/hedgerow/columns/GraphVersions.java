@@ -17,10 +17,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
@@ -56,12 +56,22 @@ public final class GraphVersions {
     private final MergedVersions merged = new MergedVersions();
 
     private final VersionCache cache;
-    private final Set<Task> running = new HashSet<>();
+
+    /** With the epoch of the view that each was started for. */
+    private final Map<Task, Long> running = new HashMap<>();
+
+    /**
+     * The newest known epoch of each graph that has had an erasure. Only its versions are cached.
+     */
+    private final Map<GraphId, Long> epochs = new HashMap<>();
+
     private final LongAdder scans = new LongAdder();
     private final LongAdder derivations = new LongAdder();
 
     /** Work that one thread does at a time. */
     private sealed interface Task {
+        GraphId graph();
+
         record Head(GraphId graph, long branch) implements Task {}
 
         record AtCommit(GraphId graph, CommitTimestamp commit) implements Task {}
@@ -135,18 +145,35 @@ public final class GraphVersions {
                 if (cached.isPresent()) {
                     return cached.get();
                 }
-                if (locked(() -> running.add(task))) {
+                if (locked(() -> start(task, target))) {
                     return produce(target, task, deadline, account);
                 }
-                var _ = account.offCpu(() -> await(() -> !running.contains(task), deadline));
+                var _ = account.offCpu(() -> await(() -> !running.containsKey(task), deadline));
             }
         }
+    }
+
+    private boolean start(Task task, Target target) {
+        return running.putIfAbsent(task, target.view().lineage().epoch()) == null;
+    }
+
+    /**
+     * Evicts the versions of older epochs. Returns whether this one is the newest. Needs the lock.
+     */
+    private boolean enterEpoch(GraphId graph, long epoch) {
+        long known = epochs.getOrDefault(graph, 0L);
+        if (epoch > known) {
+            epochs.put(graph, epoch);
+            evict(graph, _ -> true);
+        }
+        return epoch >= known;
     }
 
     private Optional<GraphVersion> cached(Target target) {
         GraphId graph = target.graph().id();
         Commit.Lineage lineage = target.view().lineage();
         return locked(() -> {
+            var _ = enterEpoch(graph, lineage.epoch());
             GraphVersion version = cache.find(graph, lineage, target.asHead());
             if (version != null && version.isDamaged()) {
                 cache.evict(graph, reader::dropIfDamaged);
@@ -181,7 +208,7 @@ public final class GraphVersions {
 
     private GraphVersion slowly(Target target, Deadline deadline) {
         var task = new Task.Slow(target.graph().id());
-        var _ = await(() -> running.add(task), deadline);
+        var _ = await(() -> start(task, target), deadline);
         try {
             // a damaged file must not be found again
             underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
@@ -299,6 +326,9 @@ public final class GraphVersions {
 
     private GraphVersion add(GraphId graph, GraphVersion version, long cost, boolean asHead) {
         return locked(() -> {
+            if (!enterEpoch(graph, version.lineage().epoch())) {
+                return version;
+            }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
             reader.keepChunks(budget - cache.bytes());
             merged.retain(cache::contains);
@@ -325,6 +355,7 @@ public final class GraphVersions {
         try (GraphView view = graph.view(new ViewAddress.AtTimestamp(branch, commit.commit()))) {
             boolean next =
                     view.lineage().commit().equals(commit.commit())
+                            && view.lineage().epoch() == own.lineage().epoch()
                             && view.distanceFrom(own.lineage(), 1 + rows).isPresent();
             if (next) {
                 GraphVersion version =
@@ -438,8 +469,25 @@ public final class GraphVersions {
 
     /** Forgets all versions of a graph that was deleted. */
     public void drop(GraphId graph) {
-        reader.delete(graph);
+        var _ = reader.delete(graph);
         evict(graph, _ -> true);
+    }
+
+    /**
+     * Removes the versions of a graph after an erasure, from memory and from files.
+     *
+     * @param epoch the current one; {@code Long.MAX_VALUE} if the graph is gone
+     * @return false while older versions are still being built
+     */
+    public boolean purge(GraphId graph, long epoch) {
+        boolean isIdle =
+                locked(() ->
+                        enterEpoch(graph, epoch)
+                                && running.entrySet().stream()
+                                        .noneMatch(task ->
+                                                task.getKey().graph().equals(graph)
+                                                        && task.getValue() < epoch));
+        return reader.delete(graph) && isIdle;
     }
 
     private void evict(GraphId graph, Predicate<GraphVersion> condition) {

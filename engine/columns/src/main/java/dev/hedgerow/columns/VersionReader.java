@@ -24,6 +24,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -59,6 +61,9 @@ final class VersionReader {
 
     private final long budget;
     private final @Nullable Files files;
+
+    /** The graph of each version that a background thread is going to write. */
+    private final Queue<GraphId> saving = new ConcurrentLinkedQueue<>();
 
     /** What versions in files need. */
     private record Files(
@@ -207,10 +212,19 @@ final class VersionReader {
         }
         if (target.environment().clock().nanos() - begun > SLOW_NANOS) {
 
+            saving.add(graph.id());
             var _ =
                     target.environment()
                             .threads()
-                            .start("snapshot", () -> save(target, graph, lineage, tables));
+                            .start(
+                                    "snapshot",
+                                    () -> {
+                                        try {
+                                            save(target, graph, lineage, tables);
+                                        } finally {
+                                            saving.remove(graph.id());
+                                        }
+                                    });
         }
         return new GraphVersion(lineage, tables, null);
     }
@@ -235,7 +249,7 @@ final class VersionReader {
                     .save(
                             graph,
                             lineage.tip().name(),
-                            new Snapshot(lineage.commit(), stored, file));
+                            new Snapshot(lineage.commit(), lineage.epoch(), stored, file));
         }
         return new GraphVersion(lineage, stored, file);
     }
@@ -250,7 +264,7 @@ final class VersionReader {
                     .save(
                             graph,
                             lineage.tip().name(),
-                            new Snapshot(lineage.commit(), tables.in(file), file));
+                            new Snapshot(lineage.commit(), lineage.epoch(), tables.in(file), file));
         } catch (HedgerowException e) {
             LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
         } finally {
@@ -275,10 +289,10 @@ final class VersionReader {
         return true;
     }
 
-    void delete(GraphId graph) {
-        if (files != null) {
-            files.folder().delete(graph);
-        }
+    /** Returns whether the files are gone, and none is being written in the background. */
+    boolean delete(GraphId graph) {
+        boolean isIdle = !saving.contains(graph);
+        return (files == null || files.folder().delete(graph)) && isIdle;
     }
 
     void deleteAllBut(Predicate<GraphId> existing) {

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
@@ -85,6 +86,20 @@ public final class Queries {
                         clock, environment.threads(), settings.parallel(), settings.workingBytes());
         this.executor =
                 new QueryExecutor(versions, releases, running, slow, scheduler, environment);
+        store.versions()
+                .onPurge(ranges ->
+                        ranges.stream()
+                                .flatMap(keys -> Graphs.ownerOf(keys).stream())
+                                .allMatch(this::purge));
+    }
+
+    private boolean purge(GraphId graph) {
+        if (graphs.find(graph).isEmpty()) {
+            return versions.purge(graph, Long.MAX_VALUE);
+        }
+        try (GraphView view = graphs.open(graph).view(ViewAddress.MAIN)) {
+            return versions.purge(graph, view.lineage().epoch());
+        }
     }
 
     public Releases releases() {
@@ -318,7 +333,12 @@ public final class Queries {
         versions.drop(graph, branch);
     }
 
-    /** Forgets a deleted graph. */
+    /** Frees the memory and the files of a graph on this node. Its releases stay. */
+    public void unload(GraphId graph) {
+        versions.drop(graph);
+    }
+
+    /** Forgets a graph that was deleted permanently. */
     public void drop(GraphId graph) {
         releases.drop(graph);
         versions.drop(graph);

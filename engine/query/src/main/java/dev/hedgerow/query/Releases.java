@@ -247,7 +247,9 @@ public final class Releases {
                 .ifPresentOrElse(
                         previous ->
                                 tx.protect(
-                                        QueryKeys.kept(graph, name, "previous"), open.keys(), previous.view().timestamp()),
+                                        QueryKeys.kept(graph, name, "previous"),
+                                        open.keys(),
+                                        previous.view().timestamp()),
                         () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
         tx.protect(QueryKeys.kept(graph, name, "release"), open.keys(), released);
         tx.unprotect(moving);

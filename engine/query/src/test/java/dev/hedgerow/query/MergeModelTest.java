@@ -168,10 +168,12 @@ class MergeModelTest {
             var graphs = new Graphs(store, environment, limits);
             graph = graphs.create(new CreateGraph("t", "g", schema(Set.of()), "g.pg", "ann"));
             store.transact(tx -> {
-            Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
-            return graph;
-        });
-var operations = new Operations(store, environment);
+                Store.Scope.find(tx, graph.keys())
+                        .orElseThrow()
+                        .retain(tx, Optional.of(Duration.ZERO));
+                return graph;
+            });
+            var operations = new Operations(store, environment);
             queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
             commit("main", List.of(), Map.of(), Set.of());
         }

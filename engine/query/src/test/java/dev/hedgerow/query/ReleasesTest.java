@@ -1,6 +1,5 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.store.Store;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +79,7 @@ class ReleasesTest {
 
     @Test
     void P3_releaseSurvivesARestartAndTheRetention() {
-retainAWeek();
+        retainAWeek();
         CommitTimestamp first = fixture.mark(MAIN, 1);
         fixture.promote(MAIN, Optional.empty());
         fixture.mark(MAIN, 2);
@@ -95,7 +95,7 @@ retainAWeek();
 
     @Test
     void graphWithoutWritesForLongerThanTheRetentionCanBeReleasedAndReadByItsCommit() {
-retainAWeek();
+        retainAWeek();
         CommitTimestamp commit = fixture.mark(MAIN, 1);
         for (int day = 0; day < 20; day++) {
             fixture.clock.advance(Duration.ofDays(1));
@@ -164,8 +164,12 @@ retainAWeek();
         assertThat(fixture.queries.releases().find(fixture.graph, "dev")).isEmpty();
     }
 
-private void retainAWeek() { fixture.store.transact(tx -> {
-            Store.Scope.find(tx, fixture.graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ofDays(7)));
+    private void retainAWeek() {
+        fixture.store.transact(tx -> {
+            Store.Scope.find(tx, fixture.graph.keys())
+                    .orElseThrow()
+                    .retain(tx, Optional.of(Duration.ofDays(7)));
             return true;
-        });}
+        });
+    }
 }

@@ -60,9 +60,10 @@ public record Commit(
      * The position of a commit in the tree of branches. It identifies one state of the graph,
      * through whichever branch or address the state is read.
      *
+     * @param epoch grows when an erasure changes the commits of the graph
      * @param segments the branch on which the commit was made, then its ancestors up to main
      */
-    public record Lineage(int schemaVersion, List<Segment> segments) {
+    public record Lineage(int schemaVersion, long epoch, List<Segment> segments) {
         public Lineage {
             segments = List.copyOf(segments);
         }

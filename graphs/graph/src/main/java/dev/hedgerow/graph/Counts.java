@@ -26,10 +26,14 @@ public record Counts(Map<String, OfType> byType) {
         }
 
         public OfType plus(Change.Kind kind) {
+            return plus(kind, 1);
+        }
+
+        public OfType plus(Change.Kind kind, long rows) {
             return switch (kind) {
-                case INSERTED -> new OfType(inserted + 1, updated, deleted);
-                case UPDATED -> new OfType(inserted, updated + 1, deleted);
-                case DELETED -> new OfType(inserted, updated, deleted + 1);
+                case INSERTED -> new OfType(inserted + rows, updated, deleted);
+                case UPDATED -> new OfType(inserted, updated + rows, deleted);
+                case DELETED -> new OfType(inserted, updated, deleted + rows);
             };
         }
     }

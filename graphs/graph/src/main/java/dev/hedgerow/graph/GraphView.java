@@ -6,8 +6,10 @@ import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
@@ -73,7 +75,12 @@ public final class GraphView implements AutoCloseable {
     /** The position of {@link #commit} among all commits of the graph. */
     public Commit.Lineage lineage() {
         if (lineage == null) {
-            lineage = CommitPath.lineage(open.branch(), commit(), schema().version());
+            lineage =
+                    CommitPath.lineage(
+                            open.branch(),
+                            commit(),
+                            schema().version(),
+                            ErasedRows.epoch(open.now(), context.id()));
         }
         return lineage;
     }
@@ -259,10 +266,16 @@ public final class GraphView implements AutoCloseable {
     /** The number of nodes or edges of the type. Costs one read. */
     public long count(EntityType type) {
         // every layer has a counter for its own inserts and deletes
-        return branchOverlay.layers().stream()
-                .flatMap(layer -> layer.reader().get(layer.space().count(type.number())).stream())
-                .mapToLong(Transaction::counter)
-                .sum();
+        long count = 0;
+        for (Layer layer : branchOverlay.layers()) {
+            count +=
+                    layer.reader()
+                                    .get(layer.space().count(type.number()))
+                                    .map(Transaction::counter)
+                                    .orElse(0L)
+                            - ErasedRows.counted(open.now(), layer, type.number());
+        }
+        return count;
     }
 
     /**

@@ -28,8 +28,12 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -87,7 +91,7 @@ public final class Graphs {
         }
         count(tx, request.tenant(), request.actor(), 1);
         GraphId id = ids.graph();
-Store.Scope.create(tx, GraphKeys.all(id));
+        Store.Scope.create(tx, GraphKeys.all(id));
         tx.put(nameKey, Tuple.of(id.value()));
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
@@ -141,9 +145,7 @@ Store.Scope.create(tx, GraphKeys.all(id));
 
     /** The graph whose {@linkplain Graph#keys keys} begin where the range begins, if it exists. */
     public Optional<CatalogEntry> startingAt(KeyRange range) {
-        return range.startAfter().isPresent()
-                ? Optional.empty()
-                : GraphKeys.startingAt(range.from()).flatMap(this::find);
+        return ownerOf(range).flatMap(this::find);
     }
 
     /** {@link #entry(GraphId)}, or empty if the graph does not exist. */
@@ -166,6 +168,15 @@ Store.Scope.create(tx, GraphKeys.all(id));
                         HedgerowException.of(
                                 Failure.GRAPH_NOT_FOUND,
                                 "There is no graph %s, or it was deleted".formatted(id)));
+    }
+
+    /** The entry of a graph that exists or has existed. */
+    public CatalogEntry lastEntry(GraphId id) {
+        try (var now = store.snapshot()) {
+            return now.get(graphKey(id))
+                    .map(row -> decode(id, row.tuple()))
+                    .orElseGet(() -> entry(now, id));
+        }
     }
 
     /** The graph with this name. */
@@ -240,57 +251,157 @@ Store.Scope.create(tx, GraphKeys.all(id));
         if (entry.name().equals(name)) {
             return entry;
         }
+        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
+        return takeName(tx, entry, name);
+    }
+
+    private static CatalogEntry takeName(Transaction tx, CatalogEntry entry, String name) {
         if (tx.get(GraphKeys.name(entry.tenant(), name)).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
                     "The tenant %s has a graph '%s' already: choose another name"
                             .formatted(entry.tenant(), name));
         }
-        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
-        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(id.value()));
-        var renamed = new CatalogEntry(id, entry.tenant(), name, entry.created(), entry.actor());
-        tx.put(graphKey(id), encode(renamed, Optional.empty()));
-        return renamed;
+        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
+        var named =
+                new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
+        tx.put(graphKey(entry.id()), encode(named, Optional.empty()));
+        return named;
     }
 
     /**
-     * Deletes the graph. Its name is free at once, and its id is never used again. {@link #purge}
-     * removes the rows.
+     * Deletes the graph. Its name is free at once, and its id is never used again. It keeps its
+     * rows and protections until {@link #abandon}.
      */
     public void delete(Transaction tx, GraphId id) {
         CatalogEntry entry = entry(tx, id);
         count(tx, entry.tenant(), entry.actor(), -1);
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(graphKey(id), encode(entry, Optional.of(tx.stamp())));
+        tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
         // every write reads the row of its branch, so no write can follow the deletion
-        tx.deleteRange(GraphKeys.branches(id));
-        tx.unprotect(GraphKeys.all(id));
+        move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
     }
 
-    /** {@link #delete(Transaction, GraphId)} in a separate transaction, then {@link #purge}. */
+    private static void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+        for (Entry branch : tx.stream(branches)) {
+            tx.put(to.apply(branch.key().tuple().string(2)), branch.value());
+            tx.delete(branch.key());
+        }
+    }
+
+    /** A deleted graph that can be undeleted. */
+    public record DeletedGraph(CatalogEntry entry, Instant deleted) {}
+
+    /** The deleted graphs of a tenant, or of all, oldest graph first. */
+    public Stream<DeletedGraph> deleted(Reader reader, Optional<String> tenant) {
+        return StreamSupport.stream(reader.stream(GraphKeys.deleted(tenant)).spliterator(), false)
+                .map(mark -> deleted(reader, mark));
+    }
+
+    /** Empty unless the graph can be undeleted. */
+    public Optional<DeletedGraph> deleted(Reader reader, CatalogEntry graph) {
+        return reader.get(GraphKeys.deleted(graph.tenant(), graph.id()))
+                .map(mark -> deleted(reader, mark));
+    }
+
+    private static DeletedGraph deleted(Reader reader, Entry mark) {
+        var id = new GraphId(mark.key().tuple().string(2));
+        return new DeletedGraph(
+                decode(id, reader.get(graphKey(id)).orElseThrow().tuple()),
+                Instant.ofEpochMilli(mark.tuple().number(0)));
+    }
+
+    /**
+     * Brings a deleted graph back, with its id, branches and history.
+     *
+     * @throws HedgerowException ALREADY_EXISTS if another graph has the name; GRAPH_NOT_FOUND
+     */
+    public void undelete(Transaction tx, CatalogEntry deleted, String name) {
+        GraphId id = deleted.id();
+        BranchName.checked("graph", name);
+        unmark(tx, deleted);
+        takeName(tx, deleted, name);
+        count(tx, deleted.tenant(), deleted.actor(), 1);
+        move(tx, GraphKeys.hiddenBranches(id), branch -> GraphKeys.branch(id, branch));
+    }
+
+    private static void unmark(Transaction tx, CatalogEntry deleted) {
+        Key mark = GraphKeys.deleted(deleted.tenant(), deleted.id());
+        if (tx.get(mark).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.GRAPH_NOT_FOUND,
+                    "There is no deleted graph %s".formatted(deleted.id()));
+        }
+        tx.delete(mark);
+    }
+
+    /** Gives a deleted graph up permanently. The caller then calls {@link #removeRows}. */
+    public void abandon(Transaction tx, CatalogEntry deleted) {
+        unmark(tx, deleted);
+        tx.unprotect(GraphKeys.all(deleted.id()));
+    }
+
+    /** Deletes a graph permanently, in several transactions. Its files stay. */
     public void delete(GraphId id) {
         store.transact(tx -> {
+            CatalogEntry entry = entry(tx, id);
             delete(tx, id);
+            abandon(tx, entry);
             return id;
         });
-        purge(id);
+        removeRows(id, _ -> {});
     }
 
-    /** Removes the rows of a deleted graph. Can be repeated. */
-    public void purge(GraphId id) {
+    /**
+     * Deletes the rows of an abandoned graph. Can be repeated.
+     *
+     * @param unreadable called with the keys of the graph when none of their versions is readable
+     */
+    public void removeRows(GraphId id, Consumer<KeyRange> unreadable) {
+        KeyRange keys = GraphKeys.all(id);
         try (var now = store.snapshot()) {
-            boolean deleted =
-                    now.get(graphKey(id)).filter(entry -> !entry.tuple().isNull(4)).isPresent();
-            if (!deleted) {
+            if (now.get(graphKey(id))
+                    .map(Entry::tuple)
+                    .filter(row ->
+                            !row.isNull(4)
+                                    && now.get(GraphKeys.deleted(row.string(0), id)).isEmpty())
+                    .isEmpty()) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE, "The graph %s is not deleted".formatted(id));
+                        Failure.WRONG_STATE,
+                        "The graph %s is not deleted permanently".formatted(id));
             }
         }
-        RangeCleaner.all(store, GraphKeys.all(id));
+        RangeCleaner.all(store, keys);
+        changeScope(keys, Store.Scope::dropHistory);
+        unreadable.accept(keys);
+        changeScope(keys, Store.Scope::remove);
+    }
+
+    private void changeScope(KeyRange keys, BiConsumer<Store.Scope, Transaction> change) {
         store.transact(tx -> {
-            Store.Scope.find(tx, GraphKeys.all(id)).ifPresent(scope -> scope.remove(tx));
-            return id;
+            Store.Scope.find(tx, keys).ifPresent(scope -> change.accept(scope, tx));
+            return keys;
         });
+    }
+
+    /** The keys of a graph, also of a deleted one. */
+    public static KeyRange keys(GraphId id) {
+        return GraphKeys.all(id);
+    }
+
+    /** The graph whose {@link #keys} these are. */
+    public static Optional<GraphId> ownerOf(KeyRange keys) {
+        return keys.startAfter().isPresent() ? Optional.empty() : GraphKeys.startingAt(keys.from());
+    }
+
+    /**
+     * An erasure in a graph.
+     *
+     * @param id unique in the graph, and chosen by the caller
+     */
+    public Erasure erasure(GraphId graph, String id) {
+        return new Erasure(new GraphContext(graph, store, environment, schemas, loads), id);
     }
 
     private static Key graphKey(GraphId id) {

@@ -30,6 +30,7 @@
  * 'graphs' tenant                            counter: the tenant's graphs
  * 'graphs' tenant actor                      counter: those that the actor has created
  * 'graph' graph                              tenant, name, actor, created, deleted or null
+ * 'deleted' tenant graph                     when a graph was deleted that can be undeleted
  * graph 'v' version                          schema, as {@code Schemas.encode}
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
@@ -38,6 +39,11 @@
  * graph 'bc'                                 number of the next branch
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
+ * graph 'bh' name                            the row of a branch while its graph is deleted
+ * graph 'ee'                                 counter: the epoch, which grows when old commits change
+ * graph 'ef'                                 fencing token of erasures
+ * graph 'es' erasure                         what an erasure removes, until it ends
+ * graph 'er' erasure kind                    counter: the versions that it has removed
  * graph 't'                                  home of idempotency keys
  * graph branch 'n' type key…                 node: byte 01, then the row's tuple
  * graph branch 'e' type (from) (to) key…     edge: the same
@@ -46,6 +52,7 @@
  * graph branch 'x' type index values… (key)  byte 01; the key is that of the row within its type
  * graph branch 'y' type index                true, or false and the key of the last row entered
  * graph branch 'c' type                      counter: nodes or edges more than below
+ * graph branch 'z' type stamp commit         erased rows in the versions of 'c' from commit to stamp
  * graph branch 'h'                           stamp of the newest commit
  * graph branch 'l' stamp                     actor, message, merge parent or null, schema version,
  *                                            counts, changed keys or null

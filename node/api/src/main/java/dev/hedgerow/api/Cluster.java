@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A cluster with its members.
  *
- * @param retentionDays how long old versions stay readable
+ * @param retentionDays how long old versions of tables, operations and tokens are kept
  */
 public record Cluster(String id, List<Member> members, int retentionDays) {
     /**

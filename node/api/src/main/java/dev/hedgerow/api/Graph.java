@@ -44,4 +44,61 @@ public record Graph(
     /** The new name of a graph. */
     public record RenameGraph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name) {}
+
+    /**
+     * The retention of a graph, and its size on the node that answers. The sizes of a large graph
+     * can be some minutes old.
+     *
+     * @param retentionDays how long a commit stays readable after the next one; absent for ever
+     * @param readableSince every state from this time on is readable; absent if the whole history
+     *     is
+     * @param stateBytes of the current rows, indexes and logs of all branches, before compression
+     * @param historyBytes of older versions and deleted rows, before compression
+     * @param diskBytes of both on disk, approximately. This counts against the tenant's quota.
+     */
+    @SchemaName("GraphStorage")
+    public record Storage(
+            String graph,
+            Optional<Integer> retentionDays,
+            Optional<Instant> readableSince,
+            long stateBytes,
+            long historyBytes,
+            long diskBytes) {}
+
+    /**
+     * The new retention of a graph.
+     *
+     * @param days absent to keep the whole history from now on
+     */
+    public record RetainGraph(@Constraint(min = 1, max = 36500) Optional<Integer> days) {}
+
+    /**
+     * A graph that can be undeleted.
+     *
+     * @param expiresAt it is removed within an hour after this time
+     */
+    @SchemaName("DeletedGraph")
+    public record Deleted(
+            String id, String name, Instant createdAt, Instant deletedAt, Instant expiresAt) {}
+
+    /**
+     * A page of deleted graphs. {@code next} is the position of the next page, empty on the last
+     * one.
+     */
+    public record DeletedGraphPage(List<Deleted> graphs, Optional<String> next) {}
+
+    /**
+     * A request to undelete a graph.
+     *
+     * @param name default: the name that it had
+     */
+    public record UndeleteGraph(
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") Optional<String> name) {}
+
+    /**
+     * The node to erase. It is in the body, because addresses get into logs.
+     *
+     * @param key the values of its key as text, or its generated id
+     */
+    public record EraseNode(String type, List<String> key) {}
 }

@@ -55,6 +55,7 @@ public final class History {
      *
      * @param mergedFrom the head of the merged branch
      * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param readable false if its state is older than the retention of the graph
      */
     public record Commit(
             String commit,
@@ -63,7 +64,8 @@ public final class History {
             Instant at,
             String actor,
             String message,
-            Map<String, Counts> counts) {}
+            Map<String, Counts> counts,
+            boolean readable) {}
 
     /**
      * A page of commits of a branch, newest first. {@code next} is the position of the next page,

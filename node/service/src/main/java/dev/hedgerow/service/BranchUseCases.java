@@ -152,7 +152,7 @@ public final class BranchUseCases {
                         "delete branch %s %s".formatted(open.id(), name),
                         tx -> {
                             var _ =
-                                    authorizer.commit(
+                                    authorizer.change(
                                             principal, "delete a branch", open.id().value(), name);
                             String head = open.head(name).toString();
                             open.deleteBranch(tx, name);

@@ -26,7 +26,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
-import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.retention.DeletedGraphs;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
 import dev.hedgerow.store.Transaction;
@@ -43,7 +43,7 @@ public final class GraphUseCases {
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
-    private final RemoveGraph removeGraph;
+    private final DeletedGraphs deletedGraphs;
     private final Quotas quotas;
     private final RankedGraphs ranking;
 
@@ -51,13 +51,13 @@ public final class GraphUseCases {
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            RemoveGraph removeGraph,
+            DeletedGraphs deletedGraphs,
             Quotas quotas) {
         this.quotas = quotas;
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
-        this.removeGraph = removeGraph;
+        this.deletedGraphs = deletedGraphs;
         this.ranking =
                 new RankedGraphs(
                         serviceDependencies.graphs(),
@@ -88,6 +88,7 @@ public final class GraphUseCases {
     public Summary create(
             Principal principal, String name, String schema, String source, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        authorizer.checkStorage(principal);
         var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
         var owner = new Owner(principal.tenant(), principal.actor());
         IdempotentExecutor.IdempotentResult idempotentResult =
@@ -96,7 +97,7 @@ public final class GraphUseCases {
                         key,
                         "create graph %s\n%s".formatted(name, schema),
                         tx -> {
-                            checkQuota(tx, principal);
+                            checkQuota(tx, principal.tenant(), principal.actor());
                             GraphId id = serviceDependencies.graphs().create(tx, request);
                             var place = AllocateRequest.of(owner, id, Tier.STANDARD);
                             var _ = serviceDependencies.fleet().allocate(tx, place);
@@ -113,19 +114,19 @@ public final class GraphUseCases {
         }
     }
 
-    private void checkQuota(Transaction tx, Principal principal) {
+    private void checkQuota(Transaction tx, String tenant, String actor) {
         checkQuota(
                 tx,
-                serviceDependencies.graphs().counter(principal.tenant()),
+                serviceDependencies.graphs().counter(tenant),
                 quotas.tenant().graphs(),
                 "The tenant %s has %%d graphs, which is its limit (tenant-graphs): delete some first"
-                        .formatted(principal.tenant()));
+                        .formatted(tenant));
         checkQuota(
                 tx,
-                serviceDependencies.graphs().counter(principal.tenant(), principal.actor()),
+                serviceDependencies.graphs().counter(tenant, actor),
                 quotas.token().graphs(),
                 "%s has created %%d graphs, which is the limit (token-graphs): delete some first"
-                        .formatted(principal.actor()));
+                        .formatted(actor));
     }
 
     /** The commit checks the limit again, so that concurrent requests cannot exceed it. */
@@ -276,8 +277,8 @@ public final class GraphUseCases {
     }
 
     /**
-     * Deletes a graph. It disappears at once, its operations are cancelled, and a new operation
-     * removes its files.
+     * Deletes a graph. It disappears at once, and its operations are cancelled. It can be undeleted
+     * for seven days. The new operation frees its memory.
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         authorizer.check(principal, AccessLevel.ADMINISTER, "delete a graph");
@@ -286,7 +287,17 @@ public final class GraphUseCases {
                         principal,
                         key,
                         "delete graph " + graph,
-                        tx -> delete(tx, principal, graph).value());
+                        tx -> {
+                            CatalogEntry entry =
+                                    authorizer.graph(
+                                            tx,
+                                            principal,
+                                            AccessLevel.ADMINISTER,
+                                            "delete a graph",
+                                            graph);
+                            deletedGraphs.delete(tx, entry, principal.actor());
+                            return deletedGraphs.unload(tx, entry, origin(principal)).value();
+                        });
         return new OperationId(idempotentResult.text());
     }
 
@@ -305,29 +316,53 @@ public final class GraphUseCases {
                         tx -> {
                             Graph graph = serviceDependencies.graphs().open(id);
                             return graph.head(Branch.MAIN).equals(created.head())
-                                    ? delete(tx, principal, graph.entry()).value()
+                                    ? remove(tx, principal, graph.entry()).value()
                                     : "";
                         });
     }
 
-    private OperationId delete(Transaction tx, Principal principal, String graph) {
-        return delete(
-                tx,
-                principal,
-                authorizer.graph(tx, principal, AccessLevel.ADMINISTER, "delete a graph", graph));
+    private OperationId remove(Transaction tx, Principal principal, CatalogEntry entry) {
+        deletedGraphs.delete(tx, entry, principal.actor());
+        return deletedGraphs.remove(tx, entry, origin(principal));
     }
 
-    private OperationId delete(Transaction tx, Principal principal, CatalogEntry entry) {
-        GraphId id = entry.id();
-        serviceDependencies.graphs().delete(tx, id);
-        var _ = serviceDependencies.fleet().deallocate(tx, id);
-        var target = Target.exclusive("graph", id.value());
-        var _ = serviceDependencies.operations().cancelAll(tx, target, principal.actor());
-        var origin = Origin.of(principal.actor(), principal.tenant());
-        return serviceDependencies
-                .operations()
-                .enqueue(
-                        tx, removeGraph, new RemoveGraph.Request(id.value(), entry.name()), origin);
+    private static Origin origin(Principal principal) {
+        return Origin.of(principal.actor(), principal.tenant());
+    }
+
+    /**
+     * Brings a deleted graph back, with its id, history, releases and reviews. Tokens for it work
+     * again. Cancelled operations stay cancelled.
+     *
+     * @param graph its id, or its name if no other deleted graph had it
+     * @param name another name, for example because its own is taken
+     */
+    public Summary undelete(
+            Principal principal, String graph, Optional<String> name, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
+        String id =
+                idempotentExecutor
+                        .execute(
+                                principal,
+                                key,
+                                "undelete graph %s\n%s".formatted(graph, name),
+                                tx -> {
+                                    CatalogEntry entry =
+                                            deletedGraphs
+                                                    .find(tx.snapshot(), principal, graph)
+                                                    .orElseThrow(() ->
+                                                            HedgerowException.of(
+                                                                    Failure.GRAPH_NOT_FOUND,
+                                                                    "There is no deleted graph '%s'; 'hedgerow graph list --deleted' lists them"
+                                                                            .formatted(graph)));
+                                    checkQuota(tx, entry.tenant(), entry.actor());
+                                    serviceDependencies
+                                            .graphs()
+                                            .undelete(tx, entry, name.orElse(entry.name()));
+                                    return entry.id().value();
+                                })
+                        .text();
+        return summary(serviceDependencies.graphs().open(new GraphId(id)));
     }
 
     /**

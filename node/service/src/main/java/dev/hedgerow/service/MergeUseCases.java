@@ -242,6 +242,7 @@ public final class MergeUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "merge", graph);
         Review review = reviews.find(open, id);
         var _ = authorizer.branch(principal, "merge", graph, review.into());
+        authorizer.checkStorage(principal);
         // read once: the checks and the merge must use the same decisions
         var decisions = reviews.decisions(open, review);
         var request =

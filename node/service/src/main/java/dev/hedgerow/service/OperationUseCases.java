@@ -21,6 +21,8 @@ import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.retention.CompactGraph;
+import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +158,13 @@ public final class OperationUseCases {
     /** Cancels an operation. This needs the same right as starting it. */
     public OperationDetails cancel(Principal principal, OperationId id, Optional<String> key) {
         authorizer.check(principal, AccessLevel.WRITE, CANCEL);
-        checkStart(principal, CANCEL, require(principal, id));
+        Operation operation = require(principal, id);
+        checkStart(principal, CANCEL, operation);
+        if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "An erasure cannot be cancelled, because it would leave half of the data");
+        }
         idempotentExecutor.execute(
                 principal,
                 key,
@@ -188,13 +196,14 @@ public final class OperationUseCases {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
         if (schema.isPresent()) {
             var _ =
-                    authorizer.commit(
+                    authorizer.change(
                             principal, action, schema.get().graph(), schema.get().branch());
         } else if (operation.kind().equals(Queries.WARM)) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
         } else if (operation.kind().equals(applySchemaToGraphs.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (operation.kind().equals(removeGraph.kind())) {
+        } else if (List.of(removeGraph.kind(), Erase.KIND, CompactGraph.KIND)
+                .contains(operation.kind())) {
             authorizer.check(principal, AccessLevel.ADMINISTER, action);
         } else {
             authorizer.checkTenant(principal, AccessLevel.ADMINISTER, action);

@@ -5,8 +5,9 @@ package dev.hedgerow.service;
  *
  * @param tenant the limits for all tokens together
  * @param token the limits for each token
+ * @param tenantBytes of the graphs of a tenant on disk, with their history; 0 for no limit
  */
-public record Quotas(Quota tenant, Quota token) {
+public record Quotas(Quota tenant, Quota token, long tenantBytes) {
     /**
      * The limits of one tenant or token.
      *
@@ -22,5 +23,5 @@ public record Quotas(Quota tenant, Quota token) {
      * control.
      */
     public static final Quotas DEFAULT =
-            new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 1_000, 256, 60));
+            new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 1_000, 256, 60), 0);
 }

@@ -226,7 +226,7 @@ public final class SchemaUseCases {
      *     impossible, with every reason; PRECONDITION_FAILED if the branch follows another version
      */
     public StartedMigration apply(Principal principal, String graph, SchemaRequest requested) {
-        Graph open = authorizer.commit(principal, "change the schema", graph, requested.branch());
+        Graph open = authorizer.change(principal, "change the schema", graph, requested.branch());
         String act =
                 "apply schema %s@%s\n%s".formatted(open.id(), requested.branch(), requested.text());
         IdempotentExecutor.IdempotentResult idempotentResult =

@@ -16,6 +16,10 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
+import dev.hedgerow.service.retention.CompactGraph;
+import dev.hedgerow.service.retention.DeletedGraphs;
+import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.store.Store;
 import java.util.List;
@@ -37,12 +41,15 @@ public final class UseCases {
     private final FleetUseCases fleet;
     private final AccessTokens access;
     private final TokenUseCases tokens;
-    private final BackupUseCases backups;
+    private final StorageUseCases storage;
     private final TableKeys tableKeys;
     private final KeyUseCases keys;
     private final TableUseCases tables;
     private final ClusterUseCases cluster;
     private final RemoveGraph removeGraph;
+    private final Erase erase;
+    private final CompactGraph compactGraph;
+    private final DeletedGraphs deletedGraphs;
     private final ReplaceInstance replaceInstance;
     private final ApplySchema applySchema;
     private final ApplySchemaToGraphs applySchemaToGraphs;
@@ -50,11 +57,20 @@ public final class UseCases {
     private final Authorizer authorizer;
 
     public UseCases(ServiceDependencies serviceDependencies, Quotas quotas) {
-        authorizer = new Authorizer(serviceDependencies.graphs());
+        var sizes =
+                new GraphSizes(
+                        serviceDependencies.store(),
+                        serviceDependencies.graphs(),
+                        serviceDependencies.environment().clock(),
+                        quotas.tenantBytes());
+        authorizer = new Authorizer(serviceDependencies.graphs(), sizes);
         var idempotentExecutor =
                 new IdempotentExecutor(
                         serviceDependencies.store(), serviceDependencies.environment());
         removeGraph = new RemoveGraph(serviceDependencies);
+        erase = new Erase(serviceDependencies);
+        compactGraph = new CompactGraph(serviceDependencies.store());
+        deletedGraphs = new DeletedGraphs(serviceDependencies, removeGraph, erase);
         replaceInstance = ReplaceInstance.of(serviceDependencies);
         var unfinished = new UnfinishedChange(serviceDependencies.operations());
         applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
@@ -62,7 +78,7 @@ public final class UseCases {
                 new ApplySchemaToGraphs(serviceDependencies.store(), serviceDependencies.graphs());
         graphs =
                 new GraphUseCases(
-                        serviceDependencies, authorizer, idempotentExecutor, removeGraph, quotas);
+                        serviceDependencies, authorizer, idempotentExecutor, deletedGraphs, quotas);
         schemas =
                 new SchemaUseCases(
                         serviceDependencies,
@@ -90,7 +106,15 @@ public final class UseCases {
         fleet = new FleetUseCases(serviceDependencies, authorizer, replaceInstance);
         access = new AccessTokens(serviceDependencies.store(), serviceDependencies.environment());
         tokens = new TokenUseCases(serviceDependencies, authorizer, idempotentExecutor, access);
-        backups = new BackupUseCases(serviceDependencies, authorizer, idempotentExecutor);
+        storage =
+                new StorageUseCases(
+                        serviceDependencies,
+                        authorizer,
+                        idempotentExecutor,
+                        sizes,
+                        deletedGraphs,
+                        erase,
+                        compactGraph);
         tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
         keys = new KeyUseCases(serviceDependencies, authorizer, idempotentExecutor, tableKeys);
         tables = new TableUseCases(serviceDependencies, authorizer, idempotentExecutor);
@@ -99,7 +123,14 @@ public final class UseCases {
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(removeGraph, applySchema, applySchemaToGraphs, replaceInstance);
+        return List.of(
+                removeGraph,
+                applySchema,
+                applySchemaToGraphs,
+                replaceInstance,
+                erase,
+                compactGraph,
+                deletedGraphs);
     }
 
     /**
@@ -183,9 +214,9 @@ public final class UseCases {
         return tableKeys;
     }
 
-    /** Backups of the store. */
-    public BackupUseCases backups() {
-        return backups;
+    /** Retention, erasure and backups. */
+    public StorageUseCases storage() {
+        return storage;
     }
 
     /** Creates, lists and revokes access tokens. */

@@ -1,10 +1,11 @@
 package dev.hedgerow.consensus;
 
-import java.util.function.BooleanSupplier;
-import java.util.Comparator;
 import dev.hedgerow.kernel.InstanceId;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
 /**
  * This node's member of a Raft group (Ongaro and Ousterhout, USENIX ATC 2014). An entry is
  * committed once a quorum has stored it durably, and every node applies the committed entries in
@@ -52,7 +53,8 @@ public interface ReplicatedLog extends AutoCloseable {
      * Closes the file with this node's newest entries, so that all of them can be deleted.
      *
      * @return deletes them, and says whether it could: they must be durable in the state machine.
-     *     The caller makes sure that no other node needs them. A log without files has nothing to do.
+     *     The caller makes sure that no other node needs them. A log without files has nothing to
+     *     do.
      */
     default BooleanSupplier roll() {
         return () -> true;

@@ -1,8 +1,8 @@
 package dev.hedgerow.disk;
 
-import java.util.function.BooleanSupplier;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * An ordered map of bytes with atomic, durable batches. Keys sort as unsigned bytes. Stored data
@@ -74,8 +74,9 @@ public interface Storage extends AutoCloseable {
     void flush();
 
     /**
-     * Rewrites the files that have keys of an interval, without obsolete data. Open cursors can keep the old files.
-*/
+     * Rewrites the files that have keys of an interval, without obsolete data. Open cursors can
+     * keep the old files.
+     */
     void compact(byte[] from, byte[] to);
 
     /**

@@ -1,6 +1,5 @@
 package dev.hedgerow.raft;
 
-import java.util.concurrent.atomic.AtomicReference;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.Failure;
@@ -14,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -74,7 +74,8 @@ final class RatisStateMachine extends BaseStateMachine {
         LogPosition applied = stateMachine.applied();
         if (applied.index() > 0) {
             var stored = TermIndex.valueOf(applied.term(), applied.index());
-durable.set(stored); setLastAppliedTermIndex(stored);
+            durable.set(stored);
+            setLastAppliedTermIndex(stored);
             LogSegments.discardUnlessContinues(storage, stored);
             LogSegments.trim(storage, stored, logRetention.bytesMax());
         }
@@ -244,12 +245,15 @@ durable.set(stored); setLastAppliedTermIndex(stored);
         if (dropped.index() == 0 || !raiseDurable(dropped)) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        return dropped.index(); }
+        return dropped.index();
+    }
 
     /** Returns false if a later entry counts as the snapshot already. */
     private boolean raiseDurable(LogPosition to) {
         var next = TermIndex.valueOf(to.term(), to.index());
-        return next.equals(durable.updateAndGet(now -> now == null || now.getIndex() < to.index() ? next : now));
+        return next.equals(
+                durable.updateAndGet(
+                        now -> now == null || now.getIndex() < to.index() ? next : now));
     }
 
     /** Deletes the closed segments up to an entry; false if the store does not have it durably. */

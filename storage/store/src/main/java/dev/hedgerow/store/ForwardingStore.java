@@ -94,12 +94,15 @@ public abstract class ForwardingStore implements Store {
 
     @Override
     public long bytes() {
-        return store.bytes(); }
+        return store.bytes();
+    }
 
     @Override
-    public Versions versions() { return store.versions(); }
+    public Versions versions() {
+        return store.versions();
+    }
 
-@Override
+    @Override
     public boolean hasRoom() {
         return store.hasRoom();
     }

@@ -1,9 +1,6 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.store.version.RangeAt;
-import dev.hedgerow.store.purge.StoredVersions;
 import dev.hedgerow.cli.session.Versions;
-import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
@@ -31,11 +28,14 @@ import dev.hedgerow.store.load.BulkLoadCleaner;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.load.RowSorter;
 import dev.hedgerow.store.log.LocalLog;
+import dev.hedgerow.store.purge.Members;
+import dev.hedgerow.store.purge.StoredVersions;
 import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
 import dev.hedgerow.store.version.PinnedTimestamps;
+import dev.hedgerow.store.version.RangeAt;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class ReplicaStore implements Store {
     private final BulkLoadCleaner bulkLoadCleaner;
     private final GarbageCollector garbageCollector;
     private final StoredVersions versions;
-private volatile boolean isClosed;
+    private volatile boolean isClosed;
 
     private ReplicaStore(State state, TransactionCoordinator coordinator, PinnedTimestamps open) {
         options = state.options();
@@ -94,7 +94,10 @@ private volatile boolean isClosed;
                                         load -> !load.begun().isAfter(opened));
         var parts = new GarbageCollector.Parts(storage, replica, cleaner);
         garbageCollector = new GarbageCollector(parts, retention, environment, options);
-        Members members = coordinator instanceof ClusterCoordinator cluster ? cluster.members() : Members.alone();
+        Members members =
+                coordinator instanceof ClusterCoordinator cluster
+                        ? cluster.members()
+                        : Members.alone();
         versions = new StoredVersions(this, parts, garbageCollector, members, environment);
         garbageCollector.start();
     }
@@ -326,12 +329,15 @@ private volatile boolean isClosed;
 
     @Override
     public long bytes() {
-        return storage.bytes(); }
+        return storage.bytes();
+    }
 
     @Override
-    public Versions versions() { return versions; }
+    public Versions versions() {
+        return versions;
+    }
 
-@Override
+    @Override
     public boolean hasRoom() {
         return replica.hasRoom();
     }

@@ -1,10 +1,9 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.kernel.InstanceId;
-import java.util.function.Predicate;
-import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.version.Scopes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,8 +106,9 @@ public interface Store extends AutoCloseable {
     CommitTimestamp lastCommitted();
 
     /**
-     * The horizon of the keys outside of every {@link Scope}: this timestamp and all later ones are readable. An earlier one is readable while
-     * a snapshot of it is open, or a {@linkplain Transaction#protect protection} exists.
+     * The horizon of the keys outside of every {@link Scope}: this timestamp and all later ones are
+     * readable. An earlier one is readable while a snapshot of it is open, or a {@linkplain
+     * Transaction#protect protection} exists.
      */
     CommitTimestamp oldestReadable();
 

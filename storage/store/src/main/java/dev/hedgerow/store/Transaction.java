@@ -91,9 +91,9 @@ public interface Transaction extends Reader {
     void addWriteConflict(Key key);
 
     /**
-     * Keeps a key range readable at a timestamp, from this commit until {@link #unprotect}, for example the fork
-     * point of a branch, a tag or a backup. Timestamps between it and the retention are not
-     * protected. A name protects one timestamp; a later call replaces it.
+     * Keeps a key range readable at a timestamp, from this commit until {@link #unprotect}, for
+     * example the fork point of a branch, a tag or a backup. Timestamps between it and the
+     * retention are not protected. A name protects one timestamp; a later call replaces it.
      *
      * @param name a key of the caller, for example that of the branch; nothing is stored there
      * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if the timestamp is no longer

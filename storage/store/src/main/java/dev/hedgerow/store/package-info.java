@@ -25,9 +25,9 @@
  * was open, never on a wall clock. Before the horizon, a timestamp can be read while a snapshot of
  * it is open or a protection names it ({@link Transaction#protect}). A layer writes the protection
  * in the transaction that begins to need the timestamp, for example for a fork, and deletes it when
- * the need ends. Other reads fail with HISTORY_GONE. A {@link Store.Scope} has its own retention and horizon, and
- * protections and past snapshots name their key range. {@code GarbageCollector} scans all keys in
- * small steps and removes the versions that no snapshot can read.
+ * the need ends. Other reads fail with HISTORY_GONE. A {@link Store.Scope} has its own retention
+ * and horizon, and protections and past snapshots name their key range. {@code GarbageCollector}
+ * scans all keys in small steps and removes the versions that no snapshot can read.
  *
  * <p>If the disk is almost full, writes are rejected while there is still space for acknowledged
  * ones. If the log itself reaches the end of the disk, its last entry is in doubt until there is
@@ -60,10 +60,10 @@
  * ends a tuple: the versions of a key are adjacent, newest first, before the versions of any longer
  * key. Subspaces of the store: 1 has idempotency tokens, {@code (home, token) → (timestamp, result,
  * created)}. 2 has loads, {@code (timestamp of the begin) → (timestamp of the publication or null,
- * from, to, from, to …)}. 3 has scopes, {@code (scope, from) → (to, retention in ms or null, horizon)},
- * the horizon of other keys, {@code (oldest) → (timestamp)}, and the timestamps
- * that it will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections,
- * {@code (name, key) → (timestamp)} and {@code (moment, timestamp, key) → (from, to)}. 5 has {@code
+ * from, to, from, to …)}. 3 has scopes, {@code (scope, from) → (to, retention in ms or null,
+ * horizon)}, the horizon of other keys, {@code (oldest) → (timestamp)}, and the timestamps that it
+ * will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections, {@code
+ * (name, key) → (timestamp)} and {@code (moment, timestamp, key) → (from, to)}. 5 has {@code
  * (catalog) → (end, group, generation, …)}, {@code (group, number) → first voters} and {@code
  * (timestamp bound) → (timestamp)}. 6 has transaction records, {@code (group, read timestamp,
  * random, random) → nothing}.

@@ -1,6 +1,5 @@
 package dev.hedgerow.store;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -8,6 +7,7 @@ import dev.hedgerow.store.TransactionOptions.Token;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A store that contains every kind of stored data. All later versions must be able to read it. */
@@ -16,7 +16,7 @@ final class FormatFixture {
     private static final KeyRange LOADED = KeyRange.below(SPACE, Tuple.of("loaded"));
     private static final KeyRange GONE = KeyRange.below(SPACE, Tuple.of("gone"));
     private static final KeyRange SCOPED = KeyRange.all(new Subspace(101, "scoped"));
-private static final int GONE_ROWS = 100;
+    private static final int GONE_ROWS = 100;
     private static final Tuple EVERY_TYPE =
             Tuple.of(
                     null,
@@ -44,7 +44,7 @@ private static final int GONE_ROWS = 100;
                                 TransactionOptions.DEFAULT.withToken(token),
                                 tx -> {
                                     Store.Scope.create(tx, SCOPED);
-tx.put(Key.of(SPACE, EVERY_TYPE), EVERY_TYPE);
+                                    tx.put(Key.of(SPACE, EVERY_TYPE), EVERY_TYPE);
                                     tx.put(SPACE.key("changed"), Tuple.of("first"));
                                     tx.put(SPACE.key("deleted"), Tuple.of("first"));
                                     tx.put(SPACE.key("loaded", 1), Tuple.of("first"));
@@ -120,7 +120,8 @@ tx.put(Key.of(SPACE, EVERY_TYPE), EVERY_TYPE);
         try (var now = store.snapshot()) {
             var every = now.get(Key.of(SPACE, EVERY_TYPE)).orElseThrow();
             first = every.stamp();
-assertThat(Store.Scope.find(now, SCOPED)).contains(new Store.Scope(SCOPED, Optional.empty(), CommitTimestamp.ZERO));
+            assertThat(Store.Scope.find(now, SCOPED))
+                    .contains(new Store.Scope(SCOPED, Optional.empty(), CommitTimestamp.ZERO));
             assertThat(every.key().tuple()).isEqualTo(EVERY_TYPE);
             assertThat(every.tuple()).isEqualTo(EVERY_TYPE);
             assertThat(now.get(SPACE.key("changed")).orElseThrow().tuple())

@@ -1,8 +1,5 @@
 package dev.hedgerow.simulationruntime;
 
-import java.util.function.BooleanSupplier;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
@@ -10,6 +7,7 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -293,10 +293,14 @@ public final class MemoryDisk extends DiskFaults {
         }
 
         @Override
-        public void compact(byte[] from, byte[] to) { flush(); }
+        public void compact(byte[] from, byte[] to) {
+            flush();
+        }
 
         @Override
-        public BooleanSupplier dropObsoleteFiles() { return () -> true; }
+        public BooleanSupplier dropObsoleteFiles() {
+            return () -> true;
+        }
 
         @Override
         public void checkpoint(Path folder) {
@@ -306,10 +310,13 @@ public final class MemoryDisk extends DiskFaults {
 
         @Override
         public long bytes() {
-            return bytes(live); }
+            return bytes(live);
+        }
 
         @Override
-        public long bytes(byte[] from, byte[] to) { return bytes(live.subMap(from, to)); }
+        public long bytes(byte[] from, byte[] to) {
+            return bytes(live.subMap(from, to));
+        }
 
         @Override
         public void close() {

@@ -72,7 +72,7 @@ public final class TestStores {
                         StoreOptions.DEFAULT,
                         cluster.follower());
         leader.versions().onPurge(_ -> true);
-for (int group = 1; group < GROUPS; group++) {
+        for (int group = 1; group < GROUPS; group++) {
             var subspaces = new ArrayList<KeyRange>();
             for (int number = FIRST_SUBSPACE + group; number <= LAST_SUBSPACE; number += GROUPS) {
                 subspaces.add(KeyRange.all(new Subspace(number, "layer")));

@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Files with versions of graphs, in a folder for each graph. The directory of a file begins with
- * {@code [4 B format][8 B commit][4 B checksum of the commit's log entry]}.
+ * {@code [4 B format][8 B commit][4 B checksum of the commit's log entry and the epoch]}.
  *
  * <p>A file is only used while a branch has the commit in its log. The checksum is necessary
  * because a store that lost the end of its log can use a commit timestamp again.
@@ -58,9 +58,11 @@ public final class SnapshotFolder {
     /**
      * A version of a graph in a file.
      *
+     * @param epoch of its lineage
      * @param tables have their chunks in the file
      */
-    public record Snapshot(CommitTimestamp commit, GraphTables tables, ChunkFile file) {}
+    public record Snapshot(
+            CommitTimestamp commit, long epoch, GraphTables tables, ChunkFile file) {}
 
     private Path folder(GraphId graph) {
         return folder.resolve(graph.value());
@@ -116,7 +118,7 @@ public final class SnapshotFolder {
                 ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES)
                         .putInt(FORMAT)
                         .putLong(snapshot.commit().value())
-                        .putInt(checksum(commit.get()))
+                        .putInt(checksum(commit.get(), snapshot.epoch()))
                         .array());
         TablesDirectory.write(snapshot.tables(), directory);
         snapshot.file().writeDirectory(directory.toByteArray());
@@ -130,9 +132,9 @@ public final class SnapshotFolder {
     }
 
     /** Another release may write a commit differently. Then the graph is read again. */
-    private static int checksum(Commit commit) {
+    private static int checksum(Commit commit, long epoch) {
         var sum = new CRC32C();
-        sum.update(commit.toString().getBytes(StandardCharsets.UTF_8));
+        sum.update((commit + " " + epoch).getBytes(StandardCharsets.UTF_8));
         return (int) sum.getValue();
     }
 
@@ -167,7 +169,7 @@ public final class SnapshotFolder {
             Commit.Lineage lineage = graph.lineage(new CommitTimestamp(directory.getLong()));
             int checksum = directory.getInt();
             return logged(graph, lineage.tip().name(), lineage.commit())
-                    .filter(each -> checksum(each) == checksum)
+                    .filter(each -> checksum(each, lineage.epoch()) == checksum)
                     .map(_ -> new Saved(lineage, file, directory));
         } catch (HedgerowException e) {
             LOG.log(Level.DEBUG, "A file with a graph is not used", e);
@@ -184,9 +186,14 @@ public final class SnapshotFolder {
         }
     }
 
-    /** Deletes the files of a graph. */
-    public void delete(GraphId graph) {
+    /** Deletes the files of a graph. Returns whether all are gone. */
+    public boolean delete(GraphId graph) {
         delete(folder(graph));
+        try {
+            return numbered(folder(graph)).isEmpty();
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static void delete(Path files) {

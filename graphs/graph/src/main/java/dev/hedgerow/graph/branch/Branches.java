@@ -135,7 +135,7 @@ public final class Branches {
 
     private long nextNumber(Transaction tx) {
         var key = GraphKeys.branchCount(graphContext.id());
-        long number = tx.get(key).map(entry -> entry.tuple().number(0)).orElse(1L);
+        long number = GraphKeys.branchCount(tx, graphContext.id());
         tx.put(key, Tuple.of(number + 1));
         return number;
     }

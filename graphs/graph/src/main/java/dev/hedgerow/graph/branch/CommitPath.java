@@ -7,6 +7,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
@@ -47,7 +48,8 @@ public final class CommitPath {
     }
 
     /** The lineage of a commit that a branch contains. */
-    public static Lineage lineage(BranchRecord branch, CommitTimestamp commit, int schemaVersion) {
+    public static Lineage lineage(
+            BranchRecord branch, CommitTimestamp commit, int schemaVersion, long epoch) {
         var segments = new ArrayList<Lineage.Segment>();
         for (BranchRecord.Ancestor each : branch.lineage(commit)) {
             if (each.upTo().equals(commit)) {
@@ -56,7 +58,7 @@ public final class CommitPath {
             }
             segments.add(new Lineage.Segment(each.branch(), each.name(), each.upTo()));
         }
-        return new Lineage(schemaVersion, segments);
+        return new Lineage(schemaVersion, epoch, segments);
     }
 
     /** See {@code Graph.lineage}. */
@@ -67,7 +69,10 @@ public final class CommitPath {
                     now.get(new BranchKeys(context.id(), branch.number()).commit(commit))
                             .orElseThrow();
             return lineage(
-                    branch, commit, CommitCodec.decode(branch.name(), entry).schemaVersion());
+                    branch,
+                    commit,
+                    CommitCodec.decode(branch.name(), entry).schemaVersion(),
+                    ErasedRows.epoch(now, context.id()));
         }
     }
 

@@ -199,7 +199,8 @@ public final class Merger {
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
             CommitTimestamp at = ResolvedView.resolve(tx, context, address).at();
             Reader then = tx.asOf(context.keys(), at);
-            var rows = BranchOverlay.of(context.id(), now, then, BranchOverlay.past(context.id(), tx));
+            var rows =
+                    BranchOverlay.of(context.id(), now, then, BranchOverlay.past(context.id(), tx));
             return new Target(rows.recordOf(context.id(), now), rows, at);
         }
     }
@@ -232,7 +233,13 @@ public final class Merger {
             ours = target.rows();
             oursAt = target.at();
             theirs = BranchOverlay.snapshot(graphContext.id(), from, tx);
-            base = MergeBase.find(tx.snapshot(), BranchOverlay.past(graphContext.id(), tx), graphContext.id(), ours, theirs);
+            base =
+                    MergeBase.find(
+                            tx.snapshot(),
+                            BranchOverlay.past(graphContext.id(), tx),
+                            graphContext.id(),
+                            ours,
+                            theirs);
             rowMapper = schema.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);

@@ -115,6 +115,16 @@ public final class BranchKeys {
         return key(root.with("c", type));
     }
 
+    /** The prefix of the corrections of the type's counter; see {@link ErasedRows}. */
+    Tuple corrections(int type) {
+        return root.with("z", type);
+    }
+
+    /** All keys of one kind, such as {@code x} for index entries, that belong to a type. */
+    public KeyRange ofType(String kind, int type) {
+        return KeyRange.prefix(GraphKeys.GRAPH, root.with(kind, type));
+    }
+
     public Key head() {
         return key(headTuple());
     }
@@ -143,6 +153,10 @@ public final class BranchKeys {
     /** Changed keys in the bulk load that began at the timestamp. */
     public Key chunk(CommitTimestamp load, int number) {
         return key(root.with("k", load, number));
+    }
+
+    public KeyRange chunks() {
+        return range("k");
     }
 
     KeyRange chunks(CommitTimestamp commit) {

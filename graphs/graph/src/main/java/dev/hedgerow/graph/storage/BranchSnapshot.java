@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class BranchSnapshot implements AutoCloseable {
             GraphContext graphContext, BranchRecord branch, CommitTimestamp at) {
         var snapshots = new ArrayList<Snapshot>();
         try {
+            var _ = keep(snapshots, graphContext.store().snapshot());
             Snapshot top = keep(snapshots, graphContext.snapshot(at));
             return open(graphContext, branch, top, snapshots);
         } catch (RuntimeException e) {
@@ -82,6 +84,11 @@ public final class BranchSnapshot implements AutoCloseable {
     /** The timestamp at which the branch is read. */
     public CommitTimestamp timestamp() {
         return branchOverlay.layers().getFirst().reader().stamp();
+    }
+
+    /** The store at the time when this snapshot was opened. */
+    public Reader now() {
+        return snapshots.getFirst();
     }
 
     /** The branch's row at this timestamp. */

@@ -39,6 +39,9 @@ public final class CommitCodec {
 
     public static final int CHUNK_BYTES = 256 * 1024;
 
+    /** The position of the changed keys in a log entry. */
+    private static final int CHANGES = 5;
+
     private CommitCodec() {}
 
     /** A changed key. */
@@ -71,7 +74,7 @@ public final class CommitCodec {
     /** Writes the log entry of the transaction's own commit, without a read. */
     public static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, List<ChangedKey> changed) {
-        var chunks = chunks(changed);
+        var chunks = chunks(changed, CHUNK_BYTES);
         boolean inline = chunks.size() == 1 && chunks.getFirst().length <= INLINE_MAX;
         write(tx, space, head, counts, inline ? chunks.getFirst() : null);
         for (int i = 0; !inline && i < chunks.size(); i++) {
@@ -150,7 +153,7 @@ public final class CommitCodec {
      */
     public static boolean changed(
             Reader reader, BranchKeys space, Entry entry, Predicate<ChangedKey> more) {
-        return switch (entry.tuple().get(5)) {
+        return switch (entry.tuple().get(CHANGES)) {
             case byte[] inline -> decode(inline).stream().allMatch(more);
             case CommitTimestamp load -> chunks(reader, space.chunks(load), more);
             case null -> chunks(reader, space.chunks(stamp(entry.key())), more);
@@ -175,14 +178,14 @@ public final class CommitCodec {
         }
     }
 
-    private static List<byte[]> chunks(List<ChangedKey> changed) {
+    private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
         var chunks = new ArrayList<byte[]>();
         var groups = new ArrayList<Tuple>();
         var group = new ArrayList<@Nullable Object>();
         ChangedKey before = null;
         long bytes = 0;
         for (ChangedKey change : changed) {
-            boolean full = bytes > CHUNK_BYTES;
+            boolean full = bytes > chunkBytes;
             if (before == null || full || !sameGroup(before, change)) {
                 addGroup(groups, group);
                 group.add(change.ref() instanceof NodeRef);
@@ -241,7 +244,39 @@ public final class CommitCodec {
         };
     }
 
-    private static List<ChangedKey> decode(byte[] bytes) {
+    /** The chunks with the changed keys of a log entry; empty if it has them itself. */
+    public static Optional<KeyRange> chunksOf(BranchKeys space, Entry entry) {
+        return switch (entry.tuple().get(CHANGES)) {
+            case CommitTimestamp load -> Optional.of(space.chunks(load));
+            case null -> Optional.of(space.chunks(stamp(entry.key())));
+            default -> Optional.empty();
+        };
+    }
+
+    /** The encoded changed keys of a log entry without chunks. */
+    public static byte[] inline(Entry entry) {
+        return entry.tuple().bytes(CHANGES);
+    }
+
+    /**
+     * The value of a log entry with another message, other counts, and perhaps other inline keys.
+     */
+    public static byte[] edited(
+            Entry entry, String message, Counts counts, Optional<byte[]> inline) {
+        var fields = new ArrayList<@Nullable Object>(entry.tuple().elements());
+        fields.set(1, message);
+        fields.set(4, encode(counts));
+        inline.ifPresent(keys -> fields.set(CHANGES, keys));
+        return Tuple.ofAll(fields).encode();
+    }
+
+    /** Encodes changed keys as one chunk, whatever their size. */
+    public static byte[] encode(List<ChangedKey> changed) {
+        return chunks(changed, Long.MAX_VALUE).getFirst();
+    }
+
+    /** Decodes a chunk, or inline keys. */
+    public static List<ChangedKey> decode(byte[] bytes) {
         var changed = new ArrayList<ChangedKey>();
         Tuple groups = Tuple.decode(bytes);
         for (int g = 0; g < groups.size(); g++) {

@@ -1,11 +1,11 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.TransactionOptions;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Store;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
 import java.util.Optional;
@@ -68,6 +68,30 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "bc");
     }
 
+    public static long branchCount(Reader reader, GraphId graph) {
+        return reader.get(branchCount(graph)).map(entry -> entry.tuple().number(0)).orElse(1L);
+    }
+
+    /** A branch of a deleted graph. */
+    public static Key hiddenBranch(GraphId graph, String name) {
+        return GRAPH.key(graph.value(), "bh", name);
+    }
+
+    public static KeyRange hiddenBranches(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bh"));
+    }
+
+    /** Marks a deleted graph that can be undeleted. */
+    public static Key deleted(String tenant, GraphId graph) {
+        return GRAPH.key("deleted", tenant, graph.value());
+    }
+
+    /** The deleted graphs of a tenant, or of all. */
+    public static KeyRange deleted(Optional<String> tenant) {
+        return KeyRange.below(
+                GRAPH, tenant.map(name -> Tuple.of("deleted", name)).orElse(Tuple.of("deleted")));
+    }
+
     /** A deleted branch that is retained, because it can still be a merge base. */
     public static Key detachedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bk", branch);
@@ -99,7 +123,10 @@ public final class GraphKeys {
     /** The retention and horizon of the graph's keys. */
     public static Store.Scope scope(Reader reader, GraphId graph) {
         return Store.Scope.find(reader, all(graph))
-                .orElseThrow(() -> HedgerowException.of(Failure.GRAPH_NOT_FOUND, "There is no graph %s, or it was deleted".formatted(graph)));
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.GRAPH_NOT_FOUND,
+                                "There is no graph %s, or it was deleted".formatted(graph)));
     }
 
     /** The graph whose keys begin with this one. */

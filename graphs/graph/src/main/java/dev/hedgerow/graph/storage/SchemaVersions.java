@@ -14,6 +14,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -87,6 +88,14 @@ public final class SchemaVersions {
                 .mapToInt(entry -> Math.toIntExact(entry.key().tuple().number(2)))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** The numbers of all versions of the graph, in ascending order. */
+    public static List<Integer> numbers(Reader reader, GraphId graph) {
+        var numbers = new ArrayList<Integer>();
+        reader.stream(GraphKeys.schemas(graph))
+                .forEach(entry -> numbers.add(Math.toIntExact(entry.key().tuple().number(2))));
+        return numbers;
     }
 
     /** The version and all its ancestors. */

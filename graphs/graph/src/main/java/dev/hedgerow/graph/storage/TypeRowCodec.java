@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,36 @@ public final class TypeRowCodec {
 
     /** Encodes the row. A null is written if the property would get its default without it. */
     public byte[] encode(Map<Integer, Object> values) {
-        byte[] tuple = codec.encode(values).encode();
+        return row(codec.encode(values));
+    }
+
+    /** The stored elements of a row by number of the property, whatever its schema version. */
+    public static Map<Integer, @Nullable Object> elements(byte[] row) {
+        Tuple stored = Tuple.decode(row, 1);
+        var elements = new LinkedHashMap<Integer, @Nullable Object>();
+        for (int i = 0; i < stored.size(); i += 2) {
+            elements.put(Math.toIntExact(stored.number(i)), stored.get(i + 1));
+        }
+        return elements;
+    }
+
+    /** A stored row without some properties; empty if it has a value for none of them. */
+    public static Optional<byte[]> without(byte[] row, Set<Integer> properties) {
+        Map<Integer, @Nullable Object> elements = elements(row);
+        if (properties.stream().allMatch(number -> elements.get(number) == null)) {
+            return Optional.empty();
+        }
+        var kept = new ArrayList<@Nullable Object>();
+        // a null stays, because a missing number would get the property's filler
+        elements.forEach((number, element) -> {
+            kept.add(number);
+            kept.add(properties.contains(number) ? null : element);
+        });
+        return Optional.of(row(Tuple.ofAll(kept)));
+    }
+
+    private static byte[] row(Tuple stored) {
+        byte[] tuple = stored.encode();
         var row = new byte[1 + tuple.length];
         row[0] = FORMAT;
         System.arraycopy(tuple, 0, row, 1, tuple.length);

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.branch;
 
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A graph without retention, and branches that need old versions. */
@@ -47,12 +47,14 @@ final class BranchRetentionTest {
                             "t", "g", "node P { name: String @key age: I64? }", "g.pg", "ann"));
 
     @BeforeEach
-void keepNoHistory() {store.transact(tx -> {
+    void keepNoHistory() {
+        store.transact(tx -> {
             Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
             return graph;
-        });}
+        });
+    }
 
-@AfterEach
+    @AfterEach
     void close() {
         store.close();
     }

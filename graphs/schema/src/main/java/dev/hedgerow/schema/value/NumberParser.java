@@ -48,7 +48,8 @@ final class NumberParser {
     }
 
     static ParseResult whole(Object raw, BigInteger min, BigInteger max) {
-        Object value = raw instanceof String text && isShortInteger(text) ? Long.valueOf(text) : raw;
+        Object value =
+                raw instanceof String text && isShortInteger(text) ? Long.valueOf(text) : raw;
         if (value instanceof Long n && min.bitLength() < Long.SIZE && max.bitLength() < Long.SIZE) {
             boolean inside = n >= min.longValue() && n <= max.longValue();
             return inside ? new ParseResult.Good(n) : outside(min, max);

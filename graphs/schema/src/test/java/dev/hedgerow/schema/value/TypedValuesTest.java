@@ -70,7 +70,9 @@ class TypedValuesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"1.5", "", "-", " 1", "1 ", "0x1", "١", "1e-1", "NaN", "1,000", "1e9999", "+1"})
+            strings = {
+                "1.5", "", "-", " 1", "1 ", "0x1", "١", "1e-1", "NaN", "1,000", "1e9999", "+1"
+            })
     void fractionIsRefusedAsAWholeNumber(String text) {
         assertThat(refusal("I32", text)).contains("expected an integer");
     }

@@ -248,7 +248,8 @@ public final class ConfigurationReader {
                         number(NodeOption.TOKEN_GRAPHS, 1, 50_000),
                         number(NodeOption.TOKEN_BRANCHES, 1, 50_000),
                         number(NodeOption.TOKEN_REQUESTS, 1, 1_024),
-                        number(NodeOption.TOKEN_BODY_MEMORY, 1, 100)));
+                        number(NodeOption.TOKEN_BODY_MEMORY, 1, 100)),
+                (long) number(NodeOption.TENANT_STORAGE, 0, 1_000_000_000) << 20);
     }
 
     private Optional<TlsOptions> tls() {

@@ -107,6 +107,7 @@ public final class Node implements AutoCloseable {
             restoredDataFolder.complete();
         }
         tables.scheduleMaintenance();
+        useCases.storage().scheduleExpiry();
         runner =
                 new OperationsRunner(
                         operations,

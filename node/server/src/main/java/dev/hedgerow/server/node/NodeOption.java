@@ -77,7 +77,7 @@ public enum NodeOption {
             "retention-days",
             "7",
             "1 to 3650",
-            "How long old versions stay readable: views of a commit or a time, feeds and diffs. Days "
+            "How long old versions of tables, operations and tokens are kept. Graphs have their own retention. Days "
                     + "on which the node does not run do not count. A longer retention needs more disk space. "
                     + "A cluster takes the value of its first member; `hedgerow cluster retention` changes it."),
     STORE_MEMORY(
@@ -92,6 +92,12 @@ public enum NodeOption {
             "1000",
             "1 to 50000",
             "The maximum number of branches of a graph, without `main`."),
+    TENANT_STORAGE(
+            "tenant-storage",
+            "0",
+            "0 to 1000000000",
+            "The disk space for the graphs of a tenant, in MiB, with their history and deleted graphs. Above it, commits are "
+                    + "rejected. It is an estimate that can be some seconds old. 0 is no limit."),
     TENANT_REQUESTS(
             "tenant-requests",
             "896",

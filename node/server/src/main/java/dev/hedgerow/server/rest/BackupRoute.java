@@ -34,7 +34,7 @@ final class BackupRoute {
         var createdBackup =
                 restContext
                         .useCases()
-                        .backups()
+                        .storage()
                         .backup(
                                 principal,
                                 body.folder(),

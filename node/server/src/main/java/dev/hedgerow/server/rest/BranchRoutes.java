@@ -19,6 +19,7 @@ import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * REST routes for branches and commits, {@code /v1/graphs/{graph}/branches} and {@code /commits}.
@@ -134,9 +135,16 @@ final class BranchRoutes {
                 commits.size() == limit
                         ? Optional.of(commits.getLast().id().toString())
                         : Optional.empty();
+        Set<CommitTimestamp> gone =
+                restContext.useCases().storage().unreadable(principal, graph, commits);
         return Reply.ok(
                 new History.Log(
-                        graph, branch, commits.stream().map(GraphViews::commit).toList(), next));
+                        graph,
+                        branch,
+                        commits.stream()
+                                .map(each -> GraphViews.commit(each, !gone.contains(each.id())))
+                                .toList(),
+                        next));
     }
 
     private Reply restore(Call call) {

@@ -105,12 +105,12 @@ final class GraphRoutes {
     }
 
     private Reply delete(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
+        Principal principal = restContext.caller(call.allowQueryParameters("purge"));
+        String graph = RestContext.graph(call);
         OperationId operation =
-                restContext
-                        .useCases()
-                        .graphs()
-                        .delete(principal, RestContext.graph(call), call.key());
+                RestContext.flag(call, "purge")
+                        ? restContext.useCases().storage().purge(principal, graph, call.key())
+                        : restContext.useCases().graphs().delete(principal, graph, call.key());
         return Reply.json(
                 202,
                 OperationViews.seen(

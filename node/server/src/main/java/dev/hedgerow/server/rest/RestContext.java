@@ -91,6 +91,7 @@ public final class RestContext {
         routes.addAll(new ReleaseRoutes(this).routes());
         routes.addAll(new LockRoutes(this).routes());
         routes.addAll(new OperationRoutes(this).routes());
+        routes.addAll(new StorageRoutes(this).routes());
         routes.addAll(new FleetRoutes(this).routes());
         routes.addAll(new ClusterRoutes(this).routes());
         routes.addAll(new TokenRoutes(this).routes());

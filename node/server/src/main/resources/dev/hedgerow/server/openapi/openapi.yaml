@@ -67,9 +67,81 @@ paths:
     delete:
       tags: [graphs]
       operationId: deleteGraph
+      description: Deletes a graph. It can be undeleted for seven days.
+      parameters:
+        - name: purge
+          in: query
+          description: Ends the graph at once, also one that is deleted already, and erases it from all files
+          schema: {type: boolean, default: false}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "The graph is deleted. The operation frees its memory, or erases it.", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/undelete:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: undeleteGraph
+      description: |
+        Brings a deleted graph back, by its id, or by its name if no other deleted graph had it.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/UndeleteGraph"}}}}
+      responses:
+        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/deleted-graphs:
+    get:
+      tags: [graphs]
+      operationId: listDeletedGraphs
+      description: Lists the graphs that can be undeleted. This needs the right to administer.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: "The deleted graphs", content: {application/json: {schema: {$ref: "#/components/schemas/DeletedGraphPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/storage:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [graphs]
+      operationId: showGraphStorage
+      description: |
+        Measures the graph by reading all of its versions, unless that was done recently.
+      responses:
+        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/retention:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    put:
+      tags: [graphs]
+      operationId: retainGraph
+      description: |
+        Sets how long old commits stay readable. A shorter retention makes them unreadable within minutes, permanently.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RetainGraph"}}}}
+      responses:
+        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/compact:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: compactGraph
+      description: |
+        Removes the versions that the retention does not keep, and rewrites the files of the graph.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
-        "202": {description: "The graph is deleted. The operation removes its files.", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/erase:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: eraseNode
+      description: |
+        Erases a node with its edges from every commit of every branch, and from the files of all members.
+        The operation cannot be cancelled. Its output is the report.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/EraseNode"}}}}
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/rename:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -934,7 +1006,7 @@ paths:
       tags: [cluster]
       operationId: changeRetention
       description: |
-        Sets how long old versions stay readable on all members. A shorter retention deletes history within minutes. This
+        Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. This
         needs the right to administer all graphs.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
       responses:

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class AccessTest {
     private static final Quotas QUOTAS =
-            new Quotas(new Quotas.Quota(8, 6, 20, 90), new Quotas.Quota(6, 4, 5, 50));
+            new Quotas(new Quotas.Quota(8, 6, 20, 90), new Quotas.Quota(6, 4, 5, 50), 0);
 
     @TempDir static Path folder;
     private static LiveServer server;

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Locale;
@@ -28,8 +29,10 @@ public final class Authorizer {
     private static final int NAMES_LOOKED_AT = 500;
 
     private final Graphs graphs;
+    private final GraphSizes sizes;
 
-    public Authorizer(Graphs graphs) {
+    public Authorizer(Graphs graphs, GraphSizes sizes) {
+        this.sizes = sizes;
         this.graphs = graphs;
     }
 
@@ -169,9 +172,22 @@ public final class Authorizer {
      * A graph for a commit on a branch. A protected branch gets its commits from reviews, and from
      * callers with the right to administer.
      *
-     * @throws HedgerowException as {@link #branch}; FORBIDDEN for a protected branch
+     * @throws HedgerowException as {@link #branch}; FORBIDDEN for a protected branch;
+     *     LIMIT_EXCEEDED above the tenant's quota
      */
     public Graph commit(Principal principal, String what, String nameOrId, String branch) {
+        Graph graph = change(principal, what, nameOrId, branch);
+        checkStorage(principal);
+        return graph;
+    }
+
+    /** Fails with LIMIT_EXCEEDED if the caller's tenant has used its disk space. */
+    public void checkStorage(Principal principal) {
+        sizes.checkQuota(principal.tenant());
+    }
+
+    /** {@link #commit} for a change that must be possible above the quota too. */
+    public Graph change(Principal principal, String what, String nameOrId, String branch) {
         Graph graph = branch(principal, what, nameOrId, branch);
         if (!mayCommit(principal, graph, branch)) {
             throw HedgerowException.of(

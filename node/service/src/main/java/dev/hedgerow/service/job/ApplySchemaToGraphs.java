@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
  * of their results are bounded, and no graph is migrated twice or left out.
  */
 public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGraphs.Request> {
+    public static final String KIND = "apply-schema-to-graphs";
+
     /** The maximum number of graphs: 490 pages, because an operation has at most 1,000 steps. */
     private static final int GRAPHS_MAX = 490_000;
 
@@ -86,7 +88,7 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
 
     @Override
     public String kind() {
-        return "apply-schema-to-graphs";
+        return KIND;
     }
 
     @Override

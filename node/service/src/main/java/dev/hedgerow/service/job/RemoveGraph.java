@@ -7,7 +7,6 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.review.ReviewStore;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Operation that removes the remains of a deleted graph: its open database, its files and its rows.
@@ -19,12 +18,18 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
         this.serviceDependencies = serviceDependencies;
     }
 
-    /**
-     * The stored request, with ids as text.
-     *
-     * @param name the name of the graph; older requests have none
-     */
-    public record Request(String graph, @Nullable String name) {}
+    /** What is removed, in addition to the versions in memory and their files. */
+    public enum Extent {
+        /** Nothing: the graph can be undeleted. */
+        MEMORY,
+        /** Its placement. An erasure removes the rows. */
+        PLACEMENT,
+        /** Its placement, rows and reviews. */
+        ROWS
+    }
+
+    /** The stored request, with the id and the name of the graph. */
+    public record Request(String graph, String name, Extent extent) {}
 
     @Override
     public String kind() {
@@ -46,19 +51,27 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
     /** The files of the graph are on one node. */
     @Override
     public boolean canRunHere(Request request) {
-        return serviceDependencies.fleet().canClear(new GraphId(request.graph()));
+        return request.extent() == Extent.MEMORY
+                || serviceDependencies.fleet().canClear(new GraphId(request.graph()));
     }
 
     @Override
     public void run(Request request, Steps steps) {
         var graph = new GraphId(request.graph());
+        if (request.extent() == Extent.MEMORY) {
+            steps.run("close", () -> serviceDependencies.queries().unload(graph));
+            return;
+        }
         steps.run("close", () -> serviceDependencies.queries().drop(graph));
         steps.run(
                 "files",
                 () -> {
                     var _ = serviceDependencies.fleet().clear(graph);
                 });
-        steps.run("rows", () -> serviceDependencies.graphs().purge(graph));
+        if (request.extent() == Extent.PLACEMENT) {
+            return;
+        }
+        steps.run("rows", () -> serviceDependencies.graphs().removeRows(graph, _ -> {}));
         steps.run(
                 "reviews",
                 () -> {

@@ -1,10 +1,11 @@
 package dev.hedgerow.raft.rpc;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
+
 /**
  * Closes the open segment of a log, as Apache Ratis 3.3.0 does when it is full. Ratis deletes only
  * closed segments, and has no public method for this (decision 0060).
@@ -12,11 +13,18 @@ import java.lang.reflect.Method;
 public final class SegmentRoll {
     private static final String PACKAGE = "raftlog.segmented.";
     private static final Field CACHE = RatisInternals.field(PACKAGE + "SegmentedRaftLog", "cache");
-    private static final Field WORKER = RatisInternals.field(PACKAGE + "SegmentedRaftLog", "fileLogWorker");
-    private static final Method OPEN_SEGMENT = RatisInternals.find(PACKAGE + "SegmentedRaftLogCache", "getOpenSegment");
-    private static final Method ROLL_CACHE = RatisInternals.find(PACKAGE + "SegmentedRaftLogCache", "rollOpenSegment", boolean.class);
-    private static final Method ROLL_FILE = RatisInternals.find(PACKAGE + "SegmentedRaftLogWorker", "rollLogSegment", LogSegment.class);
-    private static final Method ENTRIES = RatisInternals.find(PACKAGE + "LogSegment", "numOfEntries");
+    private static final Field WORKER =
+            RatisInternals.field(PACKAGE + "SegmentedRaftLog", "fileLogWorker");
+    private static final Method OPEN_SEGMENT =
+            RatisInternals.find(PACKAGE + "SegmentedRaftLogCache", "getOpenSegment");
+    private static final Method ROLL_CACHE =
+            RatisInternals.find(
+                    PACKAGE + "SegmentedRaftLogCache", "rollOpenSegment", boolean.class);
+    private static final Method ROLL_FILE =
+            RatisInternals.find(
+                    PACKAGE + "SegmentedRaftLogWorker", "rollLogSegment", LogSegment.class);
+    private static final Method ENTRIES =
+            RatisInternals.find(PACKAGE + "LogSegment", "numOfEntries");
 
     private SegmentRoll() {}
 

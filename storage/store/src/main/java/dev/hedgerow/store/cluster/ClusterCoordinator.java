@@ -1,13 +1,12 @@
 package dev.hedgerow.store.cluster;
 
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Store;
@@ -21,6 +20,7 @@ import dev.hedgerow.store.group.IntentRecovery;
 import dev.hedgerow.store.group.TwoPhaseCommit;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.EntryLog.Versioned;
+import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.ReplicaState;
 import dev.hedgerow.store.version.VersionedReader;

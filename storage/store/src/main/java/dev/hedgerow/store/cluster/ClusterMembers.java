@@ -1,22 +1,24 @@
 package dev.hedgerow.store.cluster;
 
-import java.util.function.BooleanSupplier;
-import dev.hedgerow.kernel.Clock;
-import java.time.Duration;
-import dev.hedgerow.kernel.InstanceId;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import dev.hedgerow.consensus.RaftGroups;
-import dev.hedgerow.store.replica.Replica;
-import java.util.Set;
-import java.util.function.UnaryOperator;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import dev.hedgerow.store.purge.Members;
+import dev.hedgerow.store.replica.Replica;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
 /** The members and logs of all groups, for purges. */
-record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, Clock clock) implements Members {
+record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, Clock clock)
+        implements Members {
     private static final String SERVICE = "purge";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -46,7 +48,8 @@ record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, 
         // without a size, the sequencer would take it for a barrier, which needs no entry
         var nothing = new Proposal.Writes(Map.of(), List.of(), Set.of(), List.of(), 1);
         for (GroupClient group : all()) {
-            if (group.propose(Proposal.Reads.NONE, nothing, clock.deadline(TIMEOUT)) instanceof Verdict.Failed(var failure)) {
+            if (group.propose(Proposal.Reads.NONE, nothing, clock.deadline(TIMEOUT))
+                    instanceof Verdict.Failed(var failure)) {
                 throw failure;
             }
         }
@@ -58,6 +61,8 @@ record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, 
     }
 
     private List<GroupClient> all() {
-        return IntStream.range(0, replica.state().groups()).mapToObj(group -> clients.get(group, clock.deadline(TIMEOUT))).toList();
+        return IntStream.range(0, replica.state().groups())
+                .mapToObj(group -> clients.get(group, clock.deadline(TIMEOUT)))
+                .toList();
     }
 }

@@ -1,9 +1,9 @@
 package dev.hedgerow.store.cluster;
 
-import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -242,5 +242,7 @@ public final class GroupClient {
         state.close();
     }
 
-    ReplicatedLog log() { return group.log(); }
+    ReplicatedLog log() {
+        return group.log();
+    }
 }

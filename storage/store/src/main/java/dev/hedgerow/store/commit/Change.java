@@ -1,7 +1,7 @@
 package dev.hedgerow.store.commit;
 
-import java.util.List;
 import dev.hedgerow.store.version.VersionEdit;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The change of one key in a transaction. */

@@ -1,6 +1,5 @@
 package dev.hedgerow.store.commit;
 
-import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -12,6 +11,7 @@ import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.log.TransactionId;
 import dev.hedgerow.store.replica.Replica;
+import dev.hedgerow.store.version.VersionEdit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -167,7 +167,7 @@ public final class EntryBuilder {
         return switch (change) {
             case Change.Put(byte[] value) -> StorageFormat.value(value);
             case Change.Delete _ -> StorageFormat.DELETED;
-case Change.Edit(List<byte[]> edits) -> VersionEdit.stored(edits);
+            case Change.Edit(List<byte[]> edits) -> VersionEdit.stored(edits);
             case Change.PutStamped(byte[] value, int[] offsets) ->
                     StorageFormat.value(filled(value, offsets, commitTimestamp));
             case Change.InPlace(var counter, long operand, _) ->

@@ -23,7 +23,7 @@ public final class ProposalFormat {
     /** Before a change of a counter that has a limit. */
     private static final int LIMITED = 6;
 
-private static final int EDIT = 7;
+    private static final int EDIT = 7;
 
     // the phases
     private static final int COMMIT = 0;
@@ -83,7 +83,8 @@ private static final int EDIT = 7;
         switch (change) {
             case Change.Put(byte[] value) -> out.number(PUT).bytes(value);
             case Change.Delete _ -> out.number(DELETE);
-case Change.Edit(List<byte[]> edits) -> out.number(EDIT).all(edits, MessageWriter::bytes);
+            case Change.Edit(List<byte[]> edits) ->
+                    out.number(EDIT).all(edits, MessageWriter::bytes);
             case Change.PutStamped(byte[] value, int[] offsets) ->
                     offsets(out.number(PUT_STAMPED).bytes(value), offsets);
             case Change.InPlace(var counter, long operand, long limit) -> {
@@ -142,7 +143,7 @@ case Change.Edit(List<byte[]> edits) -> out.number(EDIT).all(edits, MessageWrite
         return switch (kind) {
             case PUT -> new Change.Put(in.bytes());
             case DELETE -> new Change.Delete();
-case EDIT -> new Change.Edit(in.all(MessageReader::bytes));
+            case EDIT -> new Change.Edit(in.all(MessageReader::bytes));
             case PUT_STAMPED -> new Change.PutStamped(in.bytes(), offsets(in));
             case LIMITED -> {
                 long limit = in.number();

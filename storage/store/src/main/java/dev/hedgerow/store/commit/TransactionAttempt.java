@@ -1,8 +1,5 @@
 package dev.hedgerow.store.commit;
 
-import dev.hedgerow.store.version.RangeAt;
-import dev.hedgerow.store.Store;
-import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -11,6 +8,7 @@ import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -18,7 +16,9 @@ import dev.hedgerow.store.TupleEncoder;
 import dev.hedgerow.store.commit.Proposal.StampedPut;
 import dev.hedgerow.store.load.ActiveBulkLoad;
 import dev.hedgerow.store.version.ProtectedTimestamps;
+import dev.hedgerow.store.version.RangeAt;
 import dev.hedgerow.store.version.StoreReaders;
+import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.store.version.VersionedReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,7 +153,8 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     }
 
     private void edit(Key key, VersionEdit edit) {
-        if (!(changes.computeIfAbsent(key, _ -> new Change.Edit(new ArrayList<>())) instanceof Change.Edit(List<byte[]> edits))) {
+        if (!(changes.computeIfAbsent(key, _ -> new Change.Edit(new ArrayList<>()))
+                instanceof Change.Edit(List<byte[]> edits))) {
             throw new IllegalStateException("a transaction writes a key and edits its versions");
         }
         byte[] encoded = edit.encode();
@@ -269,7 +270,8 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         count(key.bytes().length, valueBytes);
         if (changes.put(key, change) instanceof Change.Edit) {
             throw new IllegalStateException("a transaction writes a key and edits its versions");
-        } }
+        }
+    }
 
     /** Refuses a key or value that is too long for the store. */
     public static void checkSize(int keyBytes, int valueBytes) {
@@ -328,7 +330,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
             Change own = changes.get(key);
             return switch (own) {
                 case null -> read(key);
-case Change.Edit _ -> read(key);
+                case Change.Edit _ -> read(key);
                 case Change.Put(byte[] value) ->
                         Optional.of(new Entry(key, value, CommitTimestamp.MAX));
                 case Change.PutStamped(byte[] value, _) ->

@@ -1,26 +1,25 @@
 package dev.hedgerow.store.gc;
 
-import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
-import java.util.Optional;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.commit.IdempotencyTokens;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.version.Horizon;
-import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.TombstoneRangeCache;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +49,7 @@ public final class GarbageCollector {
     private final Environment environment;
     private final StoreOptions options;
     private final ReentrantLock passing = new ReentrantLock();
+
     /** Held during a step, which can write keys that it has read before they were erased. */
     private final ReentrantLock stepping = new ReentrantLock();
 
@@ -141,7 +141,8 @@ public final class GarbageCollector {
         try {
             byte[] from = background ? storage.read(StorageFormat.SWEPT).orElse(START) : START;
             var history = new ReadableHistory(horizon, readers);
-long removed = 0; while (!isClosed()) {
+            long removed = 0;
+            while (!isClosed()) {
                 long begun = environment.clock().nanos();
                 var step = step(history, from, Optional.empty());
                 removed += step.removed();
@@ -212,7 +213,8 @@ long removed = 0; while (!isClosed()) {
         CommitTimestamp now = readers.visible();
         // a backup must not go back to a timestamp at which the deleted versions were readable
         replica.storeVisible();
-        try (var at = storage.sequentialCursor(); var newest = readers.newest()) {
+        try (var at = storage.sequentialCursor();
+                var newest = readers.newest()) {
             at.seek(from);
             var sweep = new VersionPruner(at, bulkLoadRegistry, garbage);
             RetainedVersions retained = null;
@@ -223,11 +225,17 @@ long removed = 0; while (!isClosed()) {
                     retained = history.from(StorageFormat.key(at.key()), newest);
                 }
                 boolean token = IdempotencyTokens.isToken(at.key());
-                if (token && IdempotencyTokens.isOver(at.key(), at.value(), retention.tokensBefore(), now)) {
+                if (token
+                        && IdempotencyTokens.isOver(
+                                at.key(), at.value(), retention.tokensBefore(), now)) {
                     garbage.delete(at.key());
                     at.next();
                 } else {
-                    more = sweep.sweep(retained, retained.isScope() || end.isPresent(), DELETES_PER_STEP);
+                    more =
+                            sweep.sweep(
+                                    retained,
+                                    retained.isScope() || end.isPresent(),
+                                    DELETES_PER_STEP);
                 }
             }
             next = !more ? from : isBefore(at, to) ? at.key() : null;
@@ -242,7 +250,9 @@ long removed = 0; while (!isClosed()) {
     }
 
     private static boolean isBefore(Storage.Cursor at, Key end) {
-        return at.valid() && StorageFormat.isData(at.key()) && StorageFormat.compareKey(at.key(), end) < 0;
+        return at.valid()
+                && StorageFormat.isData(at.key())
+                && StorageFormat.compareKey(at.key(), end) < 0;
     }
 
     private boolean isClosed() {

@@ -1,23 +1,24 @@
 package dev.hedgerow.store.gc;
 
-import java.util.stream.Collectors;
 import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.HashMap;
-import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store.Scope;
+import dev.hedgerow.store.version.Horizon;
+import dev.hedgerow.store.version.ProtectedTimestamps;
+import dev.hedgerow.store.version.RangeAt;
+import dev.hedgerow.store.version.Scopes;
+import dev.hedgerow.store.version.StoreReaders;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import dev.hedgerow.store.version.ProtectedTimestamps;
-import dev.hedgerow.store.version.RangeAt;
-import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.version.Scopes;
 import java.util.Set;
-import dev.hedgerow.store.version.StoreReaders;
 import java.util.TreeSet;
-import dev.hedgerow.store.Store.Scope;
+import java.util.stream.Collectors;
+
 /**
  * The horizons, protections and pins of all keys at the start of a pass. Below a horizon the set of
  * readable timestamps only shrinks, so an old instance keeps too much, and never too little.
@@ -42,7 +43,11 @@ final class ReadableHistory {
     }
 
     private static Map<KeyRange, List<CommitTimestamp>> byRange(List<RangeAt> all) {
-        return all.stream().collect(Collectors.groupingBy(RangeAt::keys, Collectors.mapping(RangeAt::at, Collectors.toList())));
+        return all.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                RangeAt::keys,
+                                Collectors.mapping(RangeAt::at, Collectors.toList())));
     }
 
     /**
@@ -54,15 +59,21 @@ final class ReadableHistory {
     RetainedVersions from(Key key, Reader newest) {
         Optional<KeyRange> scope = Scopes.around(newest, key).map(Scope::keys);
         var ends = new TreeSet<Key>(List.of(KeyRange.ALL.to()));
-        scope.map(KeyRange::to).or(() -> Scopes.after(newest, key).map(next -> next.keys().from())).ifPresent(ends::add);
+        scope.map(KeyRange::to)
+                .or(() -> Scopes.after(newest, key).map(next -> next.keys().from()))
+                .ifPresent(ends::add);
         NavigableSet<CommitTimestamp> protectedAt = covering(protections, key, ends);
         NavigableSet<CommitTimestamp> pinnedAt = covering(pins, key, ends);
-        CommitTimestamp horizon = scope.map(keys -> horizons.getOrDefault(keys, CommitTimestamp.ZERO)).orElse(outside);
-        return new RetainedVersions(ends.first(), horizon, protectedAt, pinnedAt, scope.isPresent());
+        CommitTimestamp horizon =
+                scope.map(keys -> horizons.getOrDefault(keys, CommitTimestamp.ZERO))
+                        .orElse(outside);
+        return new RetainedVersions(
+                ends.first(), horizon, protectedAt, pinnedAt, scope.isPresent());
     }
 
     /** The timestamps of the ranges with the key. Adds the later keys at which they change. */
-    private static NavigableSet<CommitTimestamp> covering(Map<KeyRange, List<CommitTimestamp>> ranges, Key key, Set<Key> ends) {
+    private static NavigableSet<CommitTimestamp> covering(
+            Map<KeyRange, List<CommitTimestamp>> ranges, Key key, Set<Key> ends) {
         var timestamps = new TreeSet<CommitTimestamp>();
         ranges.forEach((keys, each) -> {
             if (keys.contains(key)) {

@@ -3,6 +3,7 @@ package dev.hedgerow.store.gc;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import java.util.NavigableSet;
+
 /**
  * Decides which versions are still readable, for an interval of keys.
  *
@@ -12,7 +13,12 @@ import java.util.NavigableSet;
  * @param pins the timestamps of open snapshots
  * @param isScope whether the keys belong to a scope, whose horizon may never move
  */
-record RetainedVersions(Key end, CommitTimestamp horizon, NavigableSet<CommitTimestamp> protections, NavigableSet<CommitTimestamp> pins, boolean isScope) {
+record RetainedVersions(
+        Key end,
+        CommitTimestamp horizon,
+        NavigableSet<CommitTimestamp> protections,
+        NavigableSet<CommitTimestamp> pins,
+        boolean isScope) {
     /** Whether a new reader can see the version, which has a newer version at that timestamp. */
     boolean needs(CommitTimestamp version, CommitTimestamp newer) {
         return newer.isAfter(horizon) || sees(protections, version, newer);
@@ -23,7 +29,8 @@ record RetainedVersions(Key end, CommitTimestamp horizon, NavigableSet<CommitTim
         return sees(pins, version, newer);
     }
 
-    private static boolean sees(NavigableSet<CommitTimestamp> readers, CommitTimestamp version, CommitTimestamp newer) {
+    private static boolean sees(
+            NavigableSet<CommitTimestamp> readers, CommitTimestamp version, CommitTimestamp newer) {
         CommitTimestamp reader = readers.ceiling(version);
         return reader != null && newer.isAfter(reader);
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.store.gc;
 
-import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -13,6 +12,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions.Token;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.version.ProtectedTimestamps;
+import dev.hedgerow.store.version.Scopes;
 import java.time.Duration;
 
 /**
@@ -61,7 +61,7 @@ public final class RetentionTracker implements Retention {
 
     @Override
     public CommitTimestamp advance() {
-Scopes.advance(store, KeyRange.ALL);
+        Scopes.advance(store, KeyRange.ALL);
         return versions.isDue(age()) ? store.transact(this::advance) : store.oldestReadable();
     }
 

@@ -13,17 +13,14 @@ final class VersionPruner {
     private static final int STEPS_BEFORE_SEEK = 4;
 
     private final Storage.Cursor at;
-    
+
     private final BulkLoadRegistry bulkLoadRegistry;
     private final Batch garbage;
-private int pinned;
+    private int pinned;
 
-    VersionPruner(
-            Storage.Cursor at,
-            BulkLoadRegistry bulkLoadRegistry,
-            Batch garbage) {
+    VersionPruner(Storage.Cursor at, BulkLoadRegistry bulkLoadRegistry, Batch garbage) {
         this.at = at;
-        
+
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.garbage = garbage;
     }
@@ -38,7 +35,9 @@ private int pinned;
      */
     boolean sweep(RetainedVersions retainedVersions, boolean all, int max) {
         byte[] first = at.key();
-        if (!all) { skipAbove(first, retainedVersions.horizon()); }
+        if (!all) {
+            skipAbove(first, retainedVersions.horizon());
+        }
         CommitTimestamp newer = CommitTimestamp.MAX;
         var deletions = new ArrayList<byte[]>();
         while (at.valid() && StorageFormat.sameKey(at.key(), first)) {
@@ -57,7 +56,10 @@ private int pinned;
             boolean isNeeded = retainedVersions.needs(version, newer);
             boolean isPinned = !isNeeded && retainedVersions.pins(version, newer);
             pinned += isPinned ? 1 : 0;
-            if (!isNeeded && !isPinned) { garbage.delete(here); } else if (StorageFormat.isDeleted(kind) && !version.isAfter(retainedVersions.horizon())) {
+            if (!isNeeded && !isPinned) {
+                garbage.delete(here);
+            } else if (StorageFormat.isDeleted(kind)
+                    && !version.isAfter(retainedVersions.horizon())) {
                 deletions.add(here);
             } else {
                 deletions.clear();
@@ -71,12 +73,12 @@ private int pinned;
     }
 
     /** The number of versions that were kept only for open snapshots. */
-    int pinned() { return pinned; }
+    int pinned() {
+        return pinned;
+    }
 
     private void skipAbove(byte[] first, CommitTimestamp horizon) {
-        byte[] target =
-                StorageFormat.versioned(
-                        first, 1, StorageFormat.keyEnd(first), horizon);
+        byte[] target = StorageFormat.versioned(first, 1, StorageFormat.keyEnd(first), horizon);
         for (int step = 0; step < STEPS_BEFORE_SEEK; step++) {
             boolean above = at.valid() && StorageFormat.sameKey(at.key(), first);
             if (!above || !StorageFormat.stamp(at.key()).isAfter(horizon)) {

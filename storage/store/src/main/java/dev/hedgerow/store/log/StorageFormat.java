@@ -38,6 +38,7 @@ public final class StorageFormat {
     public static final byte[] LOADED_DELETED = {3};
     private static final byte VALUE = 1;
     private static final byte LOADED = 2;
+
     /** Only in log entries: changes of older versions, which is no version itself. */
     public static final byte EDIT = 4;
 
@@ -107,9 +108,12 @@ public final class StorageFormat {
 
     /** Whether the first byte of the value marks a row of a load. */
     public static boolean isLoaded(byte kind) {
-        return kind == LOADED || kind == LOADED_DELETED[0]; }
+        return kind == LOADED || kind == LOADED_DELETED[0];
+    }
 
-    public static boolean isEdit(byte[] stored) { return stored[0] == EDIT; }
+    public static boolean isEdit(byte[] stored) {
+        return stored[0] == EDIT;
+    }
 
     public static byte[] payload(byte[] stored) {
         return Arrays.copyOfRange(stored, 1, stored.length);

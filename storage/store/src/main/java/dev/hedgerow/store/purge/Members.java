@@ -1,10 +1,11 @@
 package dev.hedgerow.store.purge;
 
-import java.util.function.BooleanSupplier;
 import dev.hedgerow.kernel.InstanceId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+
 /** The other members and the Raft logs, as a purge needs them. */
 public interface Members {
     /** This node; empty if it runs alone. */
@@ -29,22 +30,30 @@ public interface Members {
     static Members alone() {
         return new Members() {
             @Override
-            public Optional<InstanceId> self() { return Optional.empty(); }
+            public Optional<InstanceId> self() {
+                return Optional.empty();
+            }
 
             @Override
-            public List<InstanceId> others() { return List.of(); }
+            public List<InstanceId> others() {
+                return List.of();
+            }
 
             @Override
             public void serve(UnaryOperator<byte[]> handler) {}
 
             @Override
-            public byte[] request(InstanceId member, byte[] request) { throw new IllegalArgumentException("%s is not a member".formatted(member)); }
+            public byte[] request(InstanceId member, byte[] request) {
+                throw new IllegalArgumentException("%s is not a member".formatted(member));
+            }
 
             @Override
             public void appendToAllGroups() {}
 
             @Override
-            public List<BooleanSupplier> rollLogs() { return List.of(); }
+            public List<BooleanSupplier> rollLogs() {
+                return List.of();
+            }
         };
     }
 }

@@ -1,27 +1,28 @@
 package dev.hedgerow.store.purge;
 
-import java.util.function.BooleanSupplier;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
-import java.util.concurrent.locks.Condition;
 import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.store.gc.GarbageCollector;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.gc.GarbageCollector;
+import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.purge.StepRequest.Answer;
+import dev.hedgerow.store.replica.Replica;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import java.util.concurrent.locks.ReentrantLock;
-import dev.hedgerow.store.replica.Replica;
 import java.util.SequencedMap;
-import dev.hedgerow.disk.Storage;
-import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.Store;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import dev.hedgerow.store.purge.StepRequest.Answer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs the steps of purges on this node. A step can take longer than a request may, so it has its
  * own thread, and requests poll it. One step runs at a time.
@@ -52,7 +53,12 @@ final class ReplicaPurge {
 
     private volatile @Nullable Predicate<List<KeyRange>> derived;
 
-    ReplicaPurge(Store store, GarbageCollector.Parts parts, GarbageCollector collector, Members members, Environment environment) {
+    ReplicaPurge(
+            Store store,
+            GarbageCollector.Parts parts,
+            GarbageCollector collector,
+            Members members,
+            Environment environment) {
         this.store = store;
         this.storage = parts.storage();
         this.replica = parts.replica();
@@ -92,7 +98,10 @@ final class ReplicaPurge {
             Answer answer = step(request);
             outcome = () -> answer;
         } catch (RuntimeException | LinkageError e) {
-            outcome = () -> { throw e; };
+            outcome =
+                    () -> {
+                        throw e;
+                    };
         }
         lock.lock();
         try {
@@ -115,10 +124,12 @@ final class ReplicaPurge {
         store.catchUp();
         switch (request.step()) {
             case FLUSH -> storage.flush();
-            case COMPACT -> request.ranges().forEach(keys -> {
-                        var _ = collector.collect(keys);
-                        compact(keys);
-                    });
+            case COMPACT ->
+                    request.ranges()
+                            .forEach(keys -> {
+                                var _ = collector.collect(keys);
+                                compact(keys);
+                            });
             case CLEAN -> {
                 clean(request.ranges());
                 keep(rolled, request.purge(), members.rollLogs());
@@ -126,7 +137,8 @@ final class ReplicaPurge {
             case TRUNCATE -> {
                 List<BooleanSupplier> logs = rolled.get(request.purge());
                 storage.flush();
-                boolean isDone = logs != null && logs.stream().allMatch(BooleanSupplier::getAsBoolean);
+                boolean isDone =
+                        logs != null && logs.stream().allMatch(BooleanSupplier::getAsBoolean);
                 return isDone ? Answer.DONE : Answer.LOST;
             }
         }
@@ -149,7 +161,9 @@ final class ReplicaPurge {
     }
 
     private void compact(KeyRange keys) {
-        storage.compact(StorageFormat.beforeVersions(keys.from().bytes()), StorageFormat.atBound(keys.to().bytes()));
+        storage.compact(
+                StorageFormat.beforeVersions(keys.from().bytes()),
+                StorageFormat.atBound(keys.to().bytes()));
     }
 
     private void awaitReaders(BooleanSupplier isDone) {
@@ -158,7 +172,8 @@ final class ReplicaPurge {
         for (long begun = clock.nanos(); !isDone.getAsBoolean(); begun = clock.nanos()) {
             storage.check();
             if (deadline.passed(clock)) {
-                throw HedgerowException.of(Failure.LOCKED, "Queries, exports or backups still read the old data");
+                throw HedgerowException.of(
+                        Failure.LOCKED, "Queries, exports or backups still read the old data");
             }
             // at most half of the time goes into attempts
             clock.sleep(PAUSE.plusNanos(clock.nanos() - begun));

@@ -1,9 +1,10 @@
 package dev.hedgerow.store.purge;
 
 import dev.hedgerow.store.KeyRange;
-import java.util.List;
 import dev.hedgerow.store.log.MessageReader;
 import dev.hedgerow.store.log.MessageWriter;
+import java.util.List;
+
 /**
  * A request to run a step. It is sent again until the step has ended.
  *
@@ -19,11 +20,16 @@ record StepRequest(long purge, PurgeStep step, List<KeyRange> ranges) {
     }
 
     byte[] encode() {
-        return new MessageWriter().number(purge).text(step.name()).all(ranges, MessageWriter::range).message();
+        return new MessageWriter()
+                .number(purge)
+                .text(step.name())
+                .all(ranges, MessageWriter::range)
+                .message();
     }
 
     static StepRequest decode(byte[] message) {
         var in = new MessageReader(message);
-        return new StepRequest(in.number(), PurgeStep.valueOf(in.text()), in.all(MessageReader::range));
+        return new StepRequest(
+                in.number(), PurgeStep.valueOf(in.text()), in.all(MessageReader::range));
     }
 }

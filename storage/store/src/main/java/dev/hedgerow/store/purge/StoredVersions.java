@@ -1,30 +1,31 @@
 package dev.hedgerow.store.purge;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.function.Consumer;
-import java.time.Duration;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.store.gc.GarbageCollector;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.KeyRange;
-import java.util.List;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.gc.GarbageCollector;
 import dev.hedgerow.store.log.MessageReader;
 import dev.hedgerow.store.log.MessageWriter;
-import java.util.Optional;
-import java.util.function.Predicate;
+import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.purge.StepRequest.Answer;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.version.Scopes;
-import dev.hedgerow.disk.Storage;
-import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.Store;
-import java.util.stream.Stream;
 import dev.hedgerow.store.version.VersionScan;
 import java.lang.System.Logger.Level;
-import dev.hedgerow.store.purge.StepRequest.Answer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Reads the versions of this replica, and drives compactions and purges on all members. */
 public final class StoredVersions implements Store.Versions {
     private static final System.Logger LOG = System.getLogger("dev.hedgerow.store");
@@ -38,7 +39,12 @@ public final class StoredVersions implements Store.Versions {
     private final Members members;
     private final Environment environment;
 
-    public StoredVersions(Store store, GarbageCollector.Parts parts, GarbageCollector collector, Members members, Environment environment) {
+    public StoredVersions(
+            Store store,
+            GarbageCollector.Parts parts,
+            GarbageCollector collector,
+            Members members,
+            Environment environment) {
         this.store = store;
         this.members = members;
         this.environment = environment;
@@ -46,12 +52,15 @@ public final class StoredVersions implements Store.Versions {
         replica = parts.replica();
         scan = new VersionScan(storage, replica.loads());
         here = new ReplicaPurge(store, parts, collector, members, environment);
-        members.serve(request -> new MessageWriter().text(here.poll(StepRequest.decode(request)).name()).message());
+        members.serve(request ->
+                new MessageWriter().text(here.poll(StepRequest.decode(request)).name()).message());
     }
 
     @Override
     public long bytes(KeyRange keys) {
-        return storage.bytes(StorageFormat.beforeVersions(keys.from().bytes()), StorageFormat.atBound(keys.to().bytes()));
+        return storage.bytes(
+                StorageFormat.beforeVersions(keys.from().bytes()),
+                StorageFormat.atBound(keys.to().bytes()));
     }
 
     @Override
@@ -110,7 +119,9 @@ public final class StoredVersions implements Store.Versions {
         while (true) {
             List<InstanceId> others = members.others();
             StepRequest clean = request(PurgeStep.CLEAN, ranges);
-            if (onAll(clean, others, waiting) && truncate(clean.purge(), others, waiting) && others.containsAll(members.others())) {
+            if (onAll(clean, others, waiting)
+                    && truncate(clean.purge(), others, waiting)
+                    && others.containsAll(members.others())) {
                 return Stream.concat(members.self().stream(), others.stream()).toList();
             }
             pause("the members to change", waiting);
@@ -128,7 +139,9 @@ public final class StoredVersions implements Store.Versions {
         return new StepRequest(environment.random().nextLong(), step, ranges);
     }
 
-    /** Runs a step here and on the others, as long as they are members. False if one has lost it. */
+    /**
+     * Runs a step here and on the others, as long as they are members. False if one has lost it.
+     */
     private boolean onAll(StepRequest request, List<InstanceId> others, Consumer<String> waiting) {
         Answer own;
         while ((own = here.poll(request)) == Answer.RUNNING) {
@@ -146,7 +159,9 @@ public final class StoredVersions implements Store.Versions {
                 }
             }
             if (!open.isEmpty()) {
-                pause(open.stream().map(InstanceId::value).collect(Collectors.joining(", ")), waiting);
+                pause(
+                        open.stream().map(InstanceId::value).collect(Collectors.joining(", ")),
+                        waiting);
             }
         }
         return own == Answer.DONE;
@@ -155,9 +170,15 @@ public final class StoredVersions implements Store.Versions {
     /** Empty if the member is down, or its step has failed. */
     private Optional<Answer> ask(InstanceId member, StepRequest request) {
         try {
-            return Optional.of(Answer.valueOf(new MessageReader(members.request(member, request.encode())).text()));
+            return Optional.of(
+                    Answer.valueOf(
+                            new MessageReader(members.request(member, request.encode())).text()));
         } catch (HedgerowException e) {
-            LOG.log(e.failure().kind() == Failure.Kind.UNAVAILABLE ? Level.DEBUG : Level.WARNING, "{0} has not cleaned its files: {1}", member, e.getMessage());
+            LOG.log(
+                    e.failure().kind() == Failure.Kind.UNAVAILABLE ? Level.DEBUG : Level.WARNING,
+                    "{0} has not cleaned its files: {1}",
+                    member,
+                    e.getMessage());
             return Optional.empty();
         }
     }

@@ -1,7 +1,5 @@
 package dev.hedgerow.store.replica;
 
-import dev.hedgerow.store.version.Scopes;
-import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.Batch;
@@ -23,8 +21,10 @@ import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.RowCache;
+import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.TombstoneRangeCache;
+import dev.hedgerow.store.version.VersionEdit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +92,8 @@ public final class Replica implements AutoCloseable {
         // the horizon must not pass a group that has applied less than the system group
         try (var now = state().hasOneGroup() ? readers.newest() : readers.now()) {
             horizon.moveTo(ProtectedTimestamps.oldest(now));
-            Scopes.intersecting(now, KeyRange.ALL).forEach(scope -> horizon.scopeMovedTo(scope.horizon()));
+            Scopes.intersecting(now, KeyRange.ALL)
+                    .forEach(scope -> horizon.scopeMovedTo(scope.horizon()));
         }
     }
 
@@ -207,7 +208,8 @@ public final class Replica implements AutoCloseable {
         tombstoneRanges.beforeWrite(changes, !loaded.isEmpty(), stamp);
         var next = new Position(before.index() + 1, stamp);
         Batch batch = batch(group, entry, new StoredPosition(next, position));
-        Optional<Position> added = addGroup(changes, batch); store(batch, changes);
+        Optional<Position> added = addGroup(changes, batch);
+        store(batch, changes);
         loads.apply(records);
         if (loaded.isEmpty()) {
             rows.onCommit(changes);
@@ -221,7 +223,8 @@ public final class Replica implements AutoCloseable {
     }
 
     private void store(Batch batch, List<Versioned> changes) {
-        List<Versioned> edits = changes.stream().filter(each -> StorageFormat.isEdit(each.value())).toList();
+        List<Versioned> edits =
+                changes.stream().filter(each -> StorageFormat.isEdit(each.value())).toList();
         if (edits.isEmpty()) {
             storage.write(batch);
             return;
@@ -299,7 +302,9 @@ public final class Replica implements AutoCloseable {
     private static Batch batch(int group, Entry entry, StoredPosition position) {
         var batch = new Batch();
         for (Versioned write : entry.writes()) {
-            if (!StorageFormat.isEdit(write.value())) { batch.put(StorageFormat.versioned(write.key(), write.stamp()), write.value()); }
+            if (!StorageFormat.isEdit(write.value())) {
+                batch.put(StorageFormat.versioned(write.key(), write.stamp()), write.value());
+            }
         }
         entry.prepared()
                 .forEach(intent ->

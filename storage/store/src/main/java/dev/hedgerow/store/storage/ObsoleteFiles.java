@@ -2,16 +2,17 @@ package dev.hedgerow.store.storage;
 
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.kernel.DurableFiles;
-import java.util.HashSet;
-import java.nio.file.Path;
-import java.util.Set;
 import dev.hedgerow.store.log.StorageFormat;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
-import java.util.Objects;
+
 /**
  * The files of RocksDB that can still contain deleted keys after a compaction: its input files
  * while an iterator holds them, write-ahead logs and copies of their torn tails, and the manifest,
@@ -30,7 +31,9 @@ final class ObsoleteFiles {
             Path file = folder.resolve(name);
             if (name.contains(WalTailCheck.CUT)) {
                 DurableFiles.delete(file);
-            } else if (name.endsWith(".sst") || name.startsWith("MANIFEST-") || (name.endsWith(WalTailCheck.SUFFIX) && file.toFile().length() > 0)) {
+            } else if (name.endsWith(".sst")
+                    || name.startsWith("MANIFEST-")
+                    || (name.endsWith(WalTailCheck.SUFFIX) && file.toFile().length() > 0)) {
                 names.add(name);
             }
         }
@@ -47,10 +50,13 @@ final class ObsoleteFiles {
         var manifest = new Properties();
         manifest.setProperty("max_manifest_file_size", "1");
         manifest.setProperty("max_manifest_space_amp_pct", "0");
-        try (DBOptions database = Objects.requireNonNull(DBOptions.getDBOptionsFromProps(manifest));
+        try (DBOptions database =
+                        Objects.requireNonNull(DBOptions.getDBOptionsFromProps(manifest));
                 var family = new ColumnFamilyOptions()) {
             // at the level INFO, a manual compaction logs keys
-            return new Options(database, family).setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setManifestPreallocationSize(0);
+            return new Options(database, family)
+                    .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                    .setManifestPreallocationSize(0);
         }
     }
 

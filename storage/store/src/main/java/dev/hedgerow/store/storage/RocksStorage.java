@@ -1,14 +1,5 @@
 package dev.hedgerow.store.storage;
 
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.FlushOptions;
-import org.rocksdb.SizeApproximationFlag;
-import org.rocksdb.Range;
-import org.rocksdb.Slice;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
@@ -18,26 +9,33 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -77,7 +75,7 @@ public final class RocksStorage implements Storage {
     private final FolderLock lock;
     private final RocksDB rocks;
     private final Path folder;
-private final Path staged;
+    private final Path staged;
     private final FileStore files;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
 
@@ -90,8 +88,9 @@ private final Path staged;
      * @param memoryBytes of cached blocks and write buffers together
      * @param durability who repeats the newest writes after a crash
      */
-    public RocksStorage(Path folder, long memoryBytes, Durability durability) { this.folder = folder;
-writing =
+    public RocksStorage(Path folder, long memoryBytes, Durability durability) {
+        this.folder = folder;
+        writing =
                 durability == Durability.OWN_LOG
                         ? new WriteOptions().setSync(true)
                         : new WriteOptions().setDisableWAL(true);
@@ -104,7 +103,9 @@ writing =
                         .setBlockCache(cache)
                         .setFilterPolicy(new BloomFilter(10))
                         .setFormatVersion(5);
-        options = ObsoleteFiles.options().setCreateIfMissing(true)
+        options =
+                ObsoleteFiles.options()
+                        .setCreateIfMissing(true)
                         .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                         .setTableFormatConfig(table)
                         .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -336,7 +337,9 @@ writing =
     public void compact(byte[] from, byte[] to) {
         begin();
         // tombstones contain their keys, and only the last level drops them
-        try (var how = new CompactRangeOptions().setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
+        try (var how =
+                new CompactRangeOptions()
+                        .setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
             rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, how);
         } catch (RocksDBException e) {
             throw failed(e, "compacted");
@@ -354,7 +357,9 @@ writing =
     Set<String> liveTables() {
         begin();
         try {
-            return rocks.getLiveFilesMetaData().stream().map(file -> Path.of(file.fileName()).getFileName().toString()).collect(Collectors.toSet());
+            return rocks.getLiveFilesMetaData().stream()
+                    .map(file -> Path.of(file.fileName()).getFileName().toString())
+                    .collect(Collectors.toSet());
         } finally {
             end();
         }
@@ -388,8 +393,12 @@ writing =
     @Override
     public long bytes(byte[] from, byte[] to) {
         begin();
-        try (var start = new Slice(from); var limit = new Slice(to)) {
-            return rocks.getApproximateSizes(List.of(new Range(start, limit)), SizeApproximationFlag.INCLUDE_FILES, SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        try (var start = new Slice(from);
+                var limit = new Slice(to)) {
+            return rocks.getApproximateSizes(
+                            List.of(new Range(start, limit)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
         } finally {
             end();
         }
@@ -450,5 +459,4 @@ writing =
             taken.close();
         }
     }
-
 }

@@ -1,17 +1,16 @@
 package dev.hedgerow.store.version;
 
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Tracks the oldest readable timestamps and the timestamps in use. A reader pins its timestamp first
- * and then checks that it is readable. Garbage collection reads the horizons first, then the
+ * Tracks the oldest readable timestamps and the timestamps in use. A reader pins its timestamp
+ * first and then checks that it is readable. Garbage collection reads the horizons first, then the
  * protections, and the pins last. So it sees the pin of every reader whose check succeeded.
  *
  * <p>The horizons of scopes are rows. Their maximum is also here, so that a reader of a recent
@@ -20,7 +19,8 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Horizon {
     private final AtomicReference<CommitTimestamp> oldest =
             new AtomicReference<>(CommitTimestamp.ZERO);
-    private final AtomicReference<CommitTimestamp> highest = new AtomicReference<>(CommitTimestamp.ZERO);
+    private final AtomicReference<CommitTimestamp> highest =
+            new AtomicReference<>(CommitTimestamp.ZERO);
     private final PinnedTimestamps pins = new PinnedTimestamps();
     private final Map<RangeAt, Integer> rangePins = new ConcurrentHashMap<>();
 

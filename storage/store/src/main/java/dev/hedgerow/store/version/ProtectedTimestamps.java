@@ -1,8 +1,5 @@
 package dev.hedgerow.store.version;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -12,14 +9,15 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.NavigableSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
- * Stores which past timestamps can be read: the horizon, and named timestamps of key ranges before it. The
- * transaction that writes a protection reads the horizon, and the transaction that advances the
- * horizon conflicts with it. So a timestamp is protected in time, or the protection is refused.
+ * Stores which past timestamps can be read: the horizon, and named timestamps of key ranges before
+ * it. The transaction that writes a protection reads the horizon, and the transaction that advances
+ * the horizon conflicts with it. So a timestamp is protected in time, or the protection is refused.
  * Below the horizon the set of readable timestamps only shrinks, so garbage collection needs no
  * lock.
  */
@@ -42,7 +40,7 @@ public final class ProtectedTimestamps {
 
     /** Protects the timestamp under the name, and replaces the previous one. */
     public static void protect(Transaction tx, Key name, RangeAt read) {
-CommitTimestamp at = read.at();
+        CommitTimestamp at = read.at();
         if (at.isAfter(tx.stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -95,13 +93,16 @@ CommitTimestamp at = read.at();
     /** All protections. */
     public static List<RangeAt> all(Reader reader) {
         var all = new ArrayList<RangeAt>();
-        reader.stream(KeyRange.below(PROTECTIONS, MOMENTS)).forEach(entry -> all.add(decode(entry)));
+        reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))
+                .forEach(entry -> all.add(decode(entry)));
         return all;
     }
 
     private static RangeAt decode(Reader.Entry entry) {
         Tuple row = entry.tuple();
-        return new RangeAt(new KeyRange(Key.wrap(row.bytes(0)), Key.wrap(row.bytes(1))), entry.key().tuple().stamp(1));
+        return new RangeAt(
+                new KeyRange(Key.wrap(row.bytes(0)), Key.wrap(row.bytes(1))),
+                entry.key().tuple().stamp(1));
     }
 
     public static HedgerowException expired(CommitTimestamp at) {

@@ -128,7 +128,9 @@ public final class RowCache {
                 newest = newest.max(write.stamp());
                 Row cached = rows.get(write.key());
                 // the earlier owner of a range can apply its log after the next one
-                if (cached != null && (cached.since().isAfter(write.stamp()) || StorageFormat.isEdit(write.value()))) {
+                if (cached != null
+                        && (cached.since().isAfter(write.stamp())
+                                || StorageFormat.isEdit(write.value()))) {
                     rows.remove(write.key());
                     bytes -= bytes(write.key(), cached);
                 } else if (cached != null) {

@@ -1,21 +1,22 @@
 package dev.hedgerow.store.version;
 
-import java.util.ArrayList;
 import dev.hedgerow.kernel.CommitTimestamp;
-import java.time.Duration;
-import java.time.Instant;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
-import java.util.List;
-import java.util.Optional;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Store.Scope;
 import dev.hedgerow.store.Subspace;
-import java.util.function.Supplier;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import dev.hedgerow.store.Store.Scope;
-import dev.hedgerow.store.Reader.Direction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** The rows of the {@linkplain Scope scopes}, ordered by their first keys. */
 public final class Scopes {
     private static final Subspace HISTORY = new Subspace(3, "history");
@@ -34,7 +35,12 @@ public final class Scopes {
     }
 
     public static void put(Transaction tx, Scope scope) {
-        tx.put(key(scope.keys().from()), Tuple.of(scope.keys().to().bytes(), scope.retention().map(Duration::toMillis).orElse(null), scope.horizon()));
+        tx.put(
+                key(scope.keys().from()),
+                Tuple.of(
+                        scope.keys().to().bytes(),
+                        scope.retention().map(Duration::toMillis).orElse(null),
+                        scope.horizon()));
     }
 
     public static void remove(Transaction tx, Scope scope) {
@@ -67,7 +73,8 @@ public final class Scopes {
     public static List<Scope> intersecting(Reader reader, KeyRange keys) {
         var scopes = new ArrayList<Scope>();
         around(reader, keys.from()).ifPresent(scopes::add);
-        reader.stream(ALL.after(key(keys.from())).before(key(keys.to()))).forEach(row -> scopes.add(decode(row)));
+        reader.stream(ALL.after(key(keys.from())).before(key(keys.to())))
+                .forEach(row -> scopes.add(decode(row)));
         return scopes;
     }
 
@@ -76,23 +83,31 @@ public final class Scopes {
      *
      * @param outside the horizon of the keys outside of scopes
      */
-    public static CommitTimestamp horizon(Reader reader, KeyRange keys, Supplier<CommitTimestamp> outside) {
+    public static CommitTimestamp horizon(
+            Reader reader, KeyRange keys, Supplier<CommitTimestamp> outside) {
         return containing(reader, keys)
                 .map(Scope::horizon)
-                .orElseGet(() -> intersecting(reader, keys).stream().map(Scope::horizon).reduce(outside.get(), CommitTimestamp::max));
+                .orElseGet(() ->
+                        intersecting(reader, keys).stream()
+                                .map(Scope::horizon)
+                                .reduce(outside.get(), CommitTimestamp::max));
     }
 
     /** Advances the horizons of the scopes in the range as far as their retentions allow. */
     public static void advance(Store store, KeyRange keys) {
         List<Scope> limited;
         try (var now = store.snapshot()) {
-            limited = intersecting(now, keys).stream().filter(scope -> scope.retention().isPresent()).toList();
+            limited =
+                    intersecting(now, keys).stream()
+                            .filter(scope -> scope.retention().isPresent())
+                            .toList();
         }
         for (int from = 0; from < limited.size(); from += Reader.PAGE) {
             List<Scope> page = limited.subList(from, Math.min(from + Reader.PAGE, limited.size()));
             store.transact(tx -> {
                 Instant time = store.expiryTime();
-                page.forEach(scope -> containing(tx, scope.keys()).ifPresent(now -> advance(tx, now, time)));
+                page.forEach(scope ->
+                        containing(tx, scope.keys()).ifPresent(now -> advance(tx, now, time)));
                 return page;
             });
         }

@@ -1,8 +1,8 @@
 package dev.hedgerow.store.version;
 
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import java.util.function.Function;
@@ -121,7 +121,11 @@ public final class StoreReaders {
 
     private VersionedReader reader(VersionedReader.Source source, CommitTimestamp at) {
         return new VersionedReader(
-                source, bulkLoadRegistry, tombstoneRanges, new RangeAt(KeyRange.ALL, at), () -> horizon.unpin(at));
+                source,
+                bulkLoadRegistry,
+                tombstoneRanges,
+                new RangeAt(KeyRange.ALL, at),
+                () -> horizon.unpin(at));
     }
 
     /** Reads the newest versions, even those with an unknown outcome, and pins nothing. */
@@ -134,6 +138,7 @@ public final class StoreReaders {
      * nothing.
      */
     public VersionedReader unchecked(CommitTimestamp at) {
-        return new VersionedReader(anywhere, bulkLoadRegistry, null, new RangeAt(KeyRange.ALL, at), () -> {});
+        return new VersionedReader(
+                anywhere, bulkLoadRegistry, null, new RangeAt(KeyRange.ALL, at), () -> {});
     }
 }

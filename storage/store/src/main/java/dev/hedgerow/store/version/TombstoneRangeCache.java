@@ -279,7 +279,8 @@ public final class TombstoneRangeCache {
     public void beforeWrite(List<EntryLog.Versioned> writes, boolean loads, CommitTimestamp last) {
         if (cut(writes, loads, last)) {
             storing.lock();
-            try { deleteStored();
+            try {
+                deleteStored();
             } finally {
                 storing.unlock();
             }

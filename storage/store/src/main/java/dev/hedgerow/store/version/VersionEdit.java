@@ -1,17 +1,18 @@
 package dev.hedgerow.store.version;
 
-import java.util.Arrays;
 import dev.hedgerow.disk.Batch;
-import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.EntryLog;
-import java.util.List;
 import dev.hedgerow.store.log.MessageReader;
 import dev.hedgerow.store.log.MessageWriter;
-import java.util.Optional;
-import dev.hedgerow.disk.Storage;
 import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.Tuple;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
 /** A change of stored versions. Each replica applies it to the versions that it still has. */
 public sealed interface VersionEdit {
     /** See {@link Transaction#erase}. */
@@ -32,27 +33,35 @@ public sealed interface VersionEdit {
         Tuple edit = Tuple.decode(bytes);
         return edit.size() == 1
                 ? new Erase(edit.stamp(0))
-                : new Rewrite(edit.stamp(0), edit.isNull(1) ? Optional.empty() : Optional.of(edit.bytes(1)));
+                : new Rewrite(
+                        edit.stamp(0),
+                        edit.isNull(1) ? Optional.empty() : Optional.of(edit.bytes(1)));
     }
 
     /** The value of a write in a log entry. */
     static byte[] stored(List<byte[]> edits) {
-        byte[] stored = StorageFormat.value(new MessageWriter().all(edits, MessageWriter::bytes).message());
+        byte[] stored =
+                StorageFormat.value(new MessageWriter().all(edits, MessageWriter::bytes).message());
         stored[0] = StorageFormat.EDIT;
         return stored;
     }
 
     /** Adds the effect of such a write to a batch. Garbage collection must not run meanwhile. */
-    static void apply(EntryLog.Versioned write, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
-        for (byte[] each : new MessageReader(StorageFormat.payload(write.value())).all(MessageReader::bytes)) {
+    static void apply(
+            EntryLog.Versioned write, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
+        for (byte[] each :
+                new MessageReader(StorageFormat.payload(write.value())).all(MessageReader::bytes)) {
             switch (decode(each)) {
-                case Erase(var upTo) -> erase(StorageFormat.versioned(write.key(), upTo), at, loads, batch);
-                case Rewrite(var version, var value) -> rewrite(StorageFormat.versioned(write.key(), version), value, at, batch);
+                case Erase(var upTo) ->
+                        erase(StorageFormat.versioned(write.key(), upTo), at, loads, batch);
+                case Rewrite(var version, var value) ->
+                        rewrite(StorageFormat.versioned(write.key(), version), value, at, batch);
             }
         }
     }
 
-    private static void erase(byte[] newest, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
+    private static void erase(
+            byte[] newest, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
         CommitTimestamp upTo = StorageFormat.stamp(newest);
         for (at.seek(newest); at.valid() && StorageFormat.sameKey(at.key(), newest); at.next()) {
             if (VersionScan.isCommitted(at, loads, upTo)) {
@@ -61,10 +70,13 @@ public sealed interface VersionEdit {
         }
     }
 
-    private static void rewrite(byte[] version, Optional<byte[]> value, Storage.Cursor at, Batch batch) {
+    private static void rewrite(
+            byte[] version, Optional<byte[]> value, Storage.Cursor at, Batch batch) {
         at.seek(version);
         if (at.valid() && Arrays.equals(at.key(), version)) {
-            batch.put(version, StorageFormat.isLoaded(at.valueHead())
+            batch.put(
+                    version,
+                    StorageFormat.isLoaded(at.valueHead())
                             ? value.map(StorageFormat::loaded).orElse(StorageFormat.LOADED_DELETED)
                             : value.map(StorageFormat::value).orElse(StorageFormat.DELETED));
         }

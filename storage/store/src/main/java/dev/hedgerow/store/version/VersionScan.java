@@ -1,23 +1,24 @@
 package dev.hedgerow.store.version;
 
-import java.util.ArrayDeque;
-import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.store.log.StorageFormat;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import dev.hedgerow.store.KeyRange;
 import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.hedgerow.store.Reader;
-import dev.hedgerow.disk.Storage;
-import dev.hedgerow.store.log.StorageFormat;
-import dev.hedgerow.store.Store;
+import org.jspecify.annotations.Nullable;
+
 /** Reads the stored versions of a range on this node, whether a snapshot can see them or not. */
 public final class VersionScan {
     private static final byte[] NO_ROOM = {};
     private static final int PAGE_VERSIONS = 4_096;
-private static final int PAGE_BYTES = 1 << 20;
+    private static final int PAGE_BYTES = 1 << 20;
 
     private final Storage storage;
     private final BulkLoadRegistry loads;
@@ -64,7 +65,8 @@ private static final int PAGE_BYTES = 1 << 20;
     /** Whether the version at the cursor is visible from the timestamp on, or earlier. */
     static boolean isCommitted(Storage.Cursor at, BulkLoadRegistry loads, CommitTimestamp upTo) {
         CommitTimestamp own = StorageFormat.stamp(at.key());
-        CommitTimestamp commit = StorageFormat.isLoaded(at.valueHead()) ? loads.visibleFrom(own) : own;
+        CommitTimestamp commit =
+                StorageFormat.isLoaded(at.valueHead()) ? loads.visibleFrom(own) : own;
         return commit != null && !commit.isAfter(upTo);
     }
 
@@ -106,12 +108,19 @@ private static final int PAGE_BYTES = 1 << 20;
                     at.seek(position);
                 }
                 long bytes = 0;
-                for (int i = 0; i < PAGE_VERSIONS && bytes < PAGE_BYTES && isInside(at, keys); i++) {
+                for (int i = 0;
+                        i < PAGE_VERSIONS && bytes < PAGE_BYTES && isInside(at, keys);
+                        i++) {
                     if (isCommitted(at, loads, upTo)) {
                         byte[] stored = at.value();
                         bytes += stored.length;
-                        page.add(new Store.Version(StorageFormat.key(at.key()), StorageFormat.stamp(at.key()),
-                                StorageFormat.isDeleted(stored) ? Optional.empty() : Optional.of(StorageFormat.payload(stored))));
+                        page.add(
+                                new Store.Version(
+                                        StorageFormat.key(at.key()),
+                                        StorageFormat.stamp(at.key()),
+                                        StorageFormat.isDeleted(stored)
+                                                ? Optional.empty()
+                                                : Optional.of(StorageFormat.payload(stored))));
                     }
                     at.next();
                 }
@@ -130,6 +139,8 @@ private static final int PAGE_BYTES = 1 << 20;
     }
 
     private static boolean isInside(Storage.Cursor at, KeyRange keys) {
-        return at.valid() && StorageFormat.isData(at.key()) && StorageFormat.compareKey(at.key(), keys.to()) < 0;
+        return at.valid()
+                && StorageFormat.isData(at.key())
+                && StorageFormat.compareKey(at.key(), keys.to()) < 0;
     }
 }

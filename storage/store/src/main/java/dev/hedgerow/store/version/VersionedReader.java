@@ -38,7 +38,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final @Nullable TombstoneRangeCache tombstoneRanges;
     private final CommitTimestamp commitTimestamp;
     private final KeyRange keys;
-private final Runnable release;
+    private final Runnable release;
     private final GroupBarrier barrier;
     private Storage.@Nullable Cursor cursor;
     private int cursorVersion;
@@ -53,7 +53,8 @@ private final Runnable release;
             Source source,
             BulkLoadRegistry bulkLoadRegistry,
             @Nullable TombstoneRangeCache tombstoneRanges,
-            RangeAt read, Runnable release) {
+            RangeAt read,
+            Runnable release) {
         this.storage = source.storage();
         this.cursors = source.cursors();
         this.recent = source.recent();
@@ -61,7 +62,7 @@ private final Runnable release;
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.tombstoneRanges = tombstoneRanges;
         this.commitTimestamp = read.at();
-this.keys = read.keys();
+        this.keys = read.keys();
         this.release = release;
         this.barrier = source.barrier();
     }
@@ -119,7 +120,8 @@ this.keys = read.keys();
     }
 
     private IllegalArgumentException outside(Object read) {
-        return new IllegalArgumentException("%s is outside of the snapshot of %s".formatted(read, keys));
+        return new IllegalArgumentException(
+                "%s is outside of the snapshot of %s".formatted(read, keys));
     }
 
     private boolean isOnEntry(Storage.Cursor at) {
@@ -149,8 +151,10 @@ this.keys = read.keys();
     @Override
     public Optional<Entry> get(Key key) {
         checkOpen();
-        if (!keys.contains(key)) { throw outside(key); }
-require(barrier.await(key));
+        if (!keys.contains(key)) {
+            throw outside(key);
+        }
+        require(barrier.await(key));
         return find(key);
     }
 

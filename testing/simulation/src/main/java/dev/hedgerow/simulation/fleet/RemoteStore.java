@@ -271,12 +271,16 @@ final class RemoteStore implements Store {
     }
 
     @Override
-    public long bytes() { throw near(); }
+    public long bytes() {
+        throw near();
+    }
 
     @Override
-    public Versions versions() { throw near(); }
+    public Versions versions() {
+        throw near();
+    }
 
-@Override
+    @Override
     public boolean hasRoom() {
         throw near();
     }

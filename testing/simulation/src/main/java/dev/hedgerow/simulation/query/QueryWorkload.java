@@ -85,9 +85,12 @@ final class QueryWorkload implements Workload {
                                             "bank.pg",
                                             "founder"));
             store.transact(tx -> {
- Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(OPTIONS.retention()));
- return graph; });
-var rows = new ArrayList<Row>();
+                Store.Scope.find(tx, graph.keys())
+                        .orElseThrow()
+                        .retain(tx, Optional.of(OPTIONS.retention()));
+                return graph;
+            });
+            var rows = new ArrayList<Row>();
             for (long number = 0; number < Accounts.COUNT; number++) {
                 rows.add(Accounts.account(number, Accounts.EACH));
             }

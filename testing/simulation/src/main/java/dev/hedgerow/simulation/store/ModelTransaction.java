@@ -1,12 +1,12 @@
 package dev.hedgerow.simulation.store;
 
-import dev.hedgerow.store.Store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -146,10 +146,14 @@ final class ModelTransaction implements Transaction {
     public void unprotect(KeyRange names) {}
 
     @Override
-    public void erase(Key key, CommitTimestamp upTo) { throw new UnsupportedOperationException("the history of the model is immutable"); }
+    public void erase(Key key, CommitTimestamp upTo) {
+        throw new UnsupportedOperationException("the history of the model is immutable");
+    }
 
     @Override
-    public void rewrite(Store.Version next) { throw new UnsupportedOperationException("the history of the model is immutable"); }
+    public void rewrite(Store.Version next) {
+        throw new UnsupportedOperationException("the history of the model is immutable");
+    }
 
     @Override
     public void publish(BulkLoad load) {

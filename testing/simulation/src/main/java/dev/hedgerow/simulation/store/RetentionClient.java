@@ -1,11 +1,11 @@
 package dev.hedgerow.simulation.store;
 
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -50,7 +50,10 @@ final class RetentionClient {
     }
 
     private void protect(Store store, int name, CommitTimestamp at) {
-        change(store, name, tx -> tx.protect(TestKeys.DATA.key("protected", name), KeyRange.ALL, at));
+        change(
+                store,
+                name,
+                tx -> tx.protect(TestKeys.DATA.key("protected", name), KeyRange.ALL, at));
         kept.put(name, at);
     }
 

@@ -16,6 +16,8 @@ import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.service.BranchUseCases;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.SchemaUseCases;
+import dev.hedgerow.service.StorageUseCases;
+import dev.hedgerow.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +41,29 @@ public final class GraphViews {
                 summary.counts(),
                 Optional.of(QueryViews.freshness(summary.freshness())),
                 summary.lastOperation().map(OperationViews::withoutSteps));
+    }
+
+    public static Graph.Storage storage(StorageUseCases.GraphStorage storage) {
+        Store.Scope scope = storage.scope();
+        return new Graph.Storage(
+                storage.graph().name(),
+                scope.retention().map(retention -> Math.toIntExact(retention.toDays())),
+                Optional.of(scope.horizon())
+                        .filter(horizon -> horizon.isAfter(storage.graph().created()))
+                        .map(horizon -> ResponseFormats.time(horizon.instant())),
+                storage.usage().state(),
+                storage.usage().history(),
+                storage.diskBytes());
+    }
+
+    public static Graph.Deleted deleted(StorageUseCases.Deleted deleted) {
+        CatalogEntry entry = deleted.graph();
+        return new Graph.Deleted(
+                entry.id().value(),
+                entry.name(),
+                ResponseFormats.time(entry.created().instant()),
+                ResponseFormats.time(deleted.deleted()),
+                ResponseFormats.time(deleted.expires()));
     }
 
     public static Schema schema(SchemaUseCases.SchemaAt at) {
@@ -105,11 +130,11 @@ public final class GraphViews {
                 Optional.of(branch.actor()).filter(_ -> branch.rules().isPrivate()),
                 details.ahead(),
                 details.behind(),
-                details.last().map(GraphViews::commit),
+                details.last().map(last -> commit(last, true)),
                 may);
     }
 
-    public static History.Commit commit(Commit commit) {
+    public static History.Commit commit(Commit commit, boolean readable) {
         return new History.Commit(
                 commit.id().toString(),
                 commit.branch(),
@@ -117,7 +142,8 @@ public final class GraphViews {
                 ResponseFormats.time(commit.time()),
                 commit.actor(),
                 commit.message(),
-                counts(commit.counts()));
+                counts(commit.counts()),
+                readable);
     }
 
     public static Map<String, Counts> counts(dev.hedgerow.graph.Counts counts) {

@@ -1,0 +1,78 @@
+package dev.hedgerow.graph;
+
+import dev.hedgerow.graph.erase.Eraser;
+import dev.hedgerow.graph.erase.Subject;
+import dev.hedgerow.graph.erase.Traces;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Removes a node, or dropped types and properties, from every commit of every branch of a graph,
+ * whatever protects it. The caller plans it in a transaction, and then calls {@link #run}, {@link
+ * #finish} and {@link Store.Versions#purge}, with no other erasure or schema change of the graph in
+ * between. Each call can be repeated after a crash.
+ */
+public final class Erasure {
+    private final Eraser eraser;
+
+    Erasure(GraphContext graph, String id) {
+        eraser = new Eraser(graph, id);
+    }
+
+    /**
+     * Plans the erasure of a node with its edges. The node need not exist any more.
+     *
+     * @return a description without the key
+     * @throws HedgerowException INVALID_REQUEST if no schema version has such a key
+     */
+    public String plan(Transaction tx, EntityKey.NodeKey node) {
+        return eraser.plan(tx, node);
+    }
+
+    /**
+     * Erases rows, index entries and log entries. A node is first deleted from each branch by an
+     * ordinary commit.
+     *
+     * @param progress receives the number of versions that the current pass has read
+     * @param waiting as in {@link Store.Versions}
+     * @return sentences about what could not be reached
+     * @throws HedgerowException ROWS_INVALID if the schema of a branch does not allow the deletion
+     *     of the node; LOCKED while a bulk load writes to the graph
+     */
+    public List<String> run(String actor, LongConsumer progress, Consumer<String> waiting) {
+        eraser.subject().ifPresent(subject -> eraser.run(subject, actor, progress, waiting));
+        return eraser.subject().map(Subject::notes).orElse(List.of());
+    }
+
+    /**
+     * Recognizes the erased data outside of the graph.
+     *
+     * @param conflicts accepts the ids of merge conflicts that can be about it
+     * @param texts accepts texts that have a key of the node as a word
+     */
+    public record Mentions(Predicate<String> conflicts, Predicate<String> texts) {}
+
+    /** Valid between {@link #run} and {@link #finish}; afterwards it accepts nothing. */
+    public Mentions mentions() {
+        Optional<Traces> traces = eraser.subject().map(eraser::traces);
+        return traces.map(each -> new Mentions(each::isInConflict, each::isNamedIn))
+                .orElse(new Mentions(_ -> false, _ -> false));
+    }
+
+    /**
+     * Records the erasure in the log of main, and forgets what it was about.
+     *
+     * @param upTo from {@link Store.Versions#settle}, after {@link #run}
+     * @return the numbers of removed versions by kind
+     */
+    public Map<String, Long> finish(Transaction tx, String actor, CommitTimestamp upTo) {
+        return eraser.finish(tx, actor, upTo);
+    }
+}

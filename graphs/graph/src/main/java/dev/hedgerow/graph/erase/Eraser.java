@@ -1,0 +1,241 @@
+package dev.hedgerow.graph.erase;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.ErasedRows;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.write.ChangeSet;
+import dev.hedgerow.graph.write.ChangeSetCommit;
+import dev.hedgerow.graph.write.ChangeSetReader;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** One erasure of a graph, from its plan to its record in the log. */
+public final class Eraser {
+    /** A writer that keeps writing the erased data again would cause passes without end. */
+    private static final int PASSES_MAX = 10;
+
+    /** The number of edges that one commit deletes. */
+    private static final int EDGES_MAX = 5_000;
+
+    private final GraphContext graph;
+    private final String id;
+
+    /**
+     * @param id unique in the graph
+     */
+    public Eraser(GraphContext graph, String id) {
+        this.graph = graph;
+        this.id = id;
+    }
+
+    /** Stores that a node is to be erased. Returns a description without its key. */
+    public String plan(Transaction tx, EntityKey.NodeKey key) {
+        Schema main =
+                graph.rows(BranchRecord.read(tx, graph.id(), Branch.MAIN).schemaVersion()).schema();
+        NodeRef node =
+                new NodeIdentity(graph, new SchemaHistory(tx.snapshot(), graph)).parse(key, main);
+        return plan(
+                tx,
+                new Subject(
+                        "a node of " + key.type(), List.of(node), List.of(), List.of(), List.of()));
+    }
+
+    private String plan(Transaction tx, Subject subject) {
+        tx.put(ErasureKeys.subject(graph.id(), id), subject.encode());
+        return subject.description();
+    }
+
+    /** Empty after {@link #finish}. */
+    public Optional<Subject> subject() {
+        try (var now = graph.store().snapshot()) {
+            return subject(now);
+        }
+    }
+
+    private Optional<Subject> subject(Reader reader) {
+        return reader.get(ErasureKeys.subject(graph.id(), id))
+                .map(entry -> Subject.decode(entry.tuple()));
+    }
+
+    public Traces traces(Subject subject) {
+        return new Traces(subject, schemas());
+    }
+
+    private SchemaHistory schemas() {
+        try (var now = graph.store().snapshot()) {
+            return new SchemaHistory(now, graph);
+        }
+    }
+
+    /**
+     * Removes the subject from all branches and commits. Can be repeated.
+     *
+     * @param progress receives the number of versions that the current pass has read
+     * @throws HedgerowException ROWS_INVALID if the schema of a branch does not allow the deletion
+     *     of the node; LOCKED while a bulk load writes to the graph
+     */
+    public void run(
+            Subject planned, String actor, LongConsumer progress, Consumer<String> waiting) {
+        Subject subject = planned.nodes().isEmpty() ? planned : withAllKeys(planned, waiting);
+        for (int pass = 0; pass < PASSES_MAX; pass++) {
+            boolean wasAtAHead = deleteAtHeads(subject, actor);
+            graph.store().transact(this::abortWriters);
+            var edits = new Edits(graph, id, !subject.nodes().isEmpty());
+            CommitTimestamp upTo = graph.store().versions().settle(waiting);
+            if (!new ScrubPass(graph, traces(subject), edits, upTo, progress).run(message(subject))
+                    && !wasAtAHead) {
+                return;
+            }
+        }
+        throw HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "A writer keeps writing %s again".formatted(subject.description()));
+    }
+
+    /** The keys are stored first, because the rows that link them will be gone. */
+    private Subject withAllKeys(Subject planned, Consumer<String> waiting) {
+        CommitTimestamp upTo = graph.store().versions().settle(waiting);
+        long branches = graph.store().transact(tx -> GraphKeys.branchCount(tx, graph.id()));
+        Subject subject = new NodeIdentity(graph, schemas()).complete(planned, branches, upTo);
+        var _ = graph.store().transact(tx -> plan(tx, subject));
+        return subject;
+    }
+
+    private static String message(Subject subject) {
+        return "erase " + subject.description();
+    }
+
+    private List<String> branchNames(Reader reader) {
+        var names = new ArrayList<String>();
+        reader.stream(GraphKeys.branches(graph.id()))
+                .forEach(entry -> names.add(entry.key().tuple().string(2)));
+        return names;
+    }
+
+    /**
+     * Makes running writers begin again, because they can have read what the last pass has removed.
+     * It fails with LOCKED while a bulk load runs.
+     */
+    private boolean abortWriters(Transaction tx) {
+        for (String name : branchNames(tx)) {
+            tx.addWriteConflict(GraphKeys.branch(graph.id(), name));
+            var space =
+                    new BranchKeys(graph.id(), BranchRecord.read(tx, graph.id(), name).number());
+            tx.erase(space.chunk(CommitTimestamp.ZERO, 0), CommitTimestamp.ZERO);
+        }
+        return true;
+    }
+
+    private boolean deleteAtHeads(Subject subject, String actor) {
+        boolean hasDeleted = false;
+        for (NodeRef node : subject.nodes()) {
+            for (String name : graph.store().transact(this::branchNames)) {
+                while (graph.store()
+                        .transact(tx -> delete(tx, name, node, message(subject), actor))) {
+                    hasDeleted = true;
+                }
+            }
+        }
+        return hasDeleted;
+    }
+
+    /** Commits the deletion of the node, or of a part of its edges. False if there is none. */
+    private boolean delete(
+            Transaction tx, String name, NodeRef node, String message, String actor) {
+        BranchRecord branch = BranchRecord.find(tx, graph.id(), name).orElse(null);
+        if (branch == null
+                || graph.rows(branch.schemaVersion()).schema().find(node.type()).isEmpty()) {
+            return false;
+        }
+        RowMapper rows = graph.rows(branch.schemaVersion());
+        BranchOverlay layers = BranchOverlay.of(graph.id(), branch, tx);
+        var changes = new ChangeSet(rows.schema());
+        var reader = new ChangeSetReader(layers, changes, rows);
+        if (!reader.exists(node)) {
+            return false;
+        }
+        Set<EdgeRef> edges = reader.edgesOf(node);
+        edges.stream().limit(EDGES_MAX).forEach(edge -> changes.set(reader.take(edge, name), null));
+        if (edges.size() <= EDGES_MAX) {
+            changes.set(reader.take(node, name), null);
+        }
+        var commit = new ChangeSetCommit(tx, layers, rows, changes);
+        var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
+        commit.check(reader, violations);
+        if (!violations.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.ROWS_INVALID,
+                    "The schema of the branch '%s' does not allow the deletion of the node: %s"
+                            .formatted(name, violations.first().getFirst()),
+                    violations.first());
+        }
+        var _ =
+                commit.write(
+                        new CommitCodec.Head(
+                                actor, message, Optional.empty(), branch.schemaVersion()),
+                        false);
+        return true;
+    }
+
+    /**
+     * Records the erasure in the log of main, and erases the subject itself, also where a failed
+     * erasure of the same node has left it.
+     *
+     * @param upTo from {@link Store.Versions#settle}
+     * @return the numbers of removed versions by kind
+     */
+    public Map<String, Long> finish(Transaction tx, String actor, CommitTimestamp upTo) {
+        var removed = new TreeMap<String, Long>();
+        Subject subject = subject(tx).orElse(null);
+        if (subject == null) {
+            return removed;
+        }
+        for (Reader.Entry entry : tx.stream(ErasureKeys.removed(graph.id(), id))) {
+            removed.put(entry.key().tuple().string(3), Transaction.counter(entry));
+            tx.delete(entry.key());
+        }
+        for (Reader.Entry entry : tx.snapshot().stream(ErasureKeys.subjects(graph.id()))) {
+            if (entry.key().equals(ErasureKeys.subject(graph.id(), id))
+                    || !Collections.disjoint(
+                            Subject.decode(entry.tuple()).nodes(), subject.nodes())) {
+                tx.erase(entry.key(), upTo);
+            }
+        }
+        BranchRecord main = BranchRecord.read(tx, graph.id(), Branch.MAIN);
+        var head =
+                new CommitCodec.Head(
+                        actor,
+                        "erased " + subject.description() + " from all history",
+                        Optional.empty(),
+                        main.schemaVersion());
+        CommitCodec.write(
+                tx, new BranchKeys(graph.id(), main.number()), head, Counts.NONE, List.of());
+        ErasedRows.nextEpoch(tx, graph.id());
+        return removed;
+    }
+}

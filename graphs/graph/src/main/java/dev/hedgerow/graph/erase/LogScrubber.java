@@ -1,0 +1,199 @@
+package dev.hedgerow.graph.erase;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
+import dev.hedgerow.graph.storage.ErasedRows;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store.Version;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Removes erased rows from the log of one branch: from the changed keys and counts of its commits,
+ * and from the counters of the types. A commit that changed them loses its message, which is by
+ * default the statement with its literals.
+ */
+final class LogScrubber {
+    private static final String ERASED = "[erased]";
+
+    private static final String ENTRIES = "log entries";
+
+    private final GraphContext graph;
+    private final Traces traces;
+    private final Edits edits;
+    private final Function<KeyRange, Iterable<Version>> versions;
+    private final BranchKeys space;
+    private final String ownMessage;
+    private boolean hasFound;
+
+    LogScrubber(
+            GraphContext graph,
+            Traces traces,
+            Edits edits,
+            Function<KeyRange, Iterable<Version>> versions,
+            BranchKeys space,
+            String ownMessage) {
+        this.graph = graph;
+        this.traces = traces;
+        this.edits = edits;
+        this.versions = versions;
+        this.space = space;
+        this.ownMessage = ownMessage;
+    }
+
+    /**
+     * @param hasCounters false for a dropped branch
+     * @return whether the log listed erased rows
+     */
+    boolean run(boolean hasCounters) {
+        for (Version version : versions.apply(space.log())) {
+            version.value()
+                    .ifPresent(value ->
+                            new LogEntry(
+                                            new Entry(version.key(), value, version.stamp()),
+                                            hasCounters)
+                                    .scrub());
+        }
+        if (!hasCounters && traces.hasRows()) {
+            // garbage collection can have removed the entry of a chunk
+            edits.flush();
+            versions.apply(space.chunks()).forEach(this::scrubOrphan);
+        }
+        return hasFound;
+    }
+
+    private void scrubOrphan(Version chunk) {
+        chunk.value()
+                .flatMap(value -> split(Tuple.decode(value).bytes(0)))
+                .ifPresent(keys ->
+                        edits.add(
+                                ENTRIES,
+                                1,
+                                keys.kept().length,
+                                tx -> tx.rewrite(keys.asChunk(chunk))));
+    }
+
+    /** Encoded changed keys that stay, and those that go. */
+    private record Split(byte[] kept, List<ChangedKey> erased) {
+        Version asChunk(Version before) {
+            return new Version(
+                    before.key(), before.stamp(), Optional.of(Tuple.of((Object) kept).encode()));
+        }
+    }
+
+    private Optional<Split> split(byte[] encoded) {
+        var kept = new ArrayList<ChangedKey>();
+        var erased = new ArrayList<ChangedKey>();
+        CommitCodec.decode(encoded)
+                .forEach(key -> (traces.has(key.ref()) ? erased : kept).add(key));
+        hasFound |= !erased.isEmpty();
+        return erased.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Split(CommitCodec.encode(kept), erased));
+    }
+
+    /** One log entry. Each of its chunks changes atomically with its counts and the counters. */
+    private final class LogEntry {
+        private final Entry entry;
+        private final Commit commit;
+        private final boolean hasCounters;
+        private final Map<String, Counts.OfType> counts;
+        private boolean isEdited;
+
+        LogEntry(Entry entry, boolean hasCounters) {
+            this.entry = entry;
+            this.hasCounters = hasCounters;
+            commit = CommitCodec.decode("", entry);
+            counts = new TreeMap<>(commit.counts().byType());
+        }
+
+        void scrub() {
+            Optional<KeyRange> chunks = CommitCodec.chunksOf(space, entry);
+            if (traces.hasRows() && chunks.isEmpty()) {
+                split(CommitCodec.inline(entry)).ifPresent(keys -> edit(keys, Optional.empty()));
+            } else if (traces.hasRows()) {
+                for (Version chunk : versions.apply(chunks.orElseThrow())) {
+                    chunk.value()
+                            .flatMap(value -> split(Tuple.decode(value).bytes(0)))
+                            .ifPresent(keys -> {
+                                edit(keys, Optional.of(chunk));
+                                // a transaction has one correction for each commit and type
+                                edits.flush();
+                            });
+                }
+            }
+            String message = commit.message();
+            boolean tells =
+                    traces.isNamedIn(message)
+                            || (commit.counts().total() > 0 && traces.isSetBy(message));
+            if (tells && !isEdited && !message().equals(message)) {
+                Version next = edited(Optional.empty());
+                edits.add(ENTRIES, 1, entry.value().length, tx -> tx.rewrite(next));
+            }
+        }
+
+        private void edit(Split keys, Optional<Version> chunk) {
+            var deltas = new TreeMap<Integer, Long>();
+            for (ChangedKey key : keys.erased()) {
+                uncount(key);
+                if (key.kind() != Change.Kind.UPDATED
+                        && hasCounters
+                        && !traces.hasType(key.ref().type())) {
+                    deltas.merge(
+                            key.ref().type(),
+                            key.kind() == Change.Kind.INSERTED ? 1L : -1L,
+                            Long::sum);
+                }
+            }
+            Version next = edited(chunk.isEmpty() ? Optional.of(keys.kept()) : Optional.empty());
+            edits.add(
+                    ENTRIES,
+                    isEdited ? 0 : 1,
+                    entry.value().length + keys.kept().length,
+                    tx -> {
+                        tx.rewrite(next);
+                        chunk.map(keys::asChunk).ifPresent(tx::rewrite);
+                        deltas.forEach((type, delta) ->
+                                ErasedRows.uncount(tx, space, type, commit.id(), delta));
+                    });
+            isEdited = true;
+        }
+
+        private void uncount(ChangedKey key) {
+            graph.rows(commit.schemaVersion())
+                    .schema()
+                    .find(key.ref().type())
+                    .ifPresent(type ->
+                            counts.computeIfPresent(
+                                    type.name(),
+                                    (_, count) ->
+                                            count.total() == 1
+                                                    ? null
+                                                    : count.plus(key.kind(), -1)));
+        }
+
+        private String message() {
+            return commit.message().isEmpty() || commit.message().equals(ownMessage)
+                    ? commit.message()
+                    : ERASED;
+        }
+
+        private Version edited(Optional<byte[]> inline) {
+            return new Version(
+                    entry.key(),
+                    entry.stamp(),
+                    Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
+        }
+    }
+}

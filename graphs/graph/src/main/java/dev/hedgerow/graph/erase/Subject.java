@@ -1,0 +1,67 @@
+package dev.hedgerow.graph.erase;
+
+import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * What an erasure removes, by the numbers of the schema.
+ *
+ * @param description without a key, such as {@code a node of Customer}
+ * @param nodes one node, with each key that it has had
+ * @param types with all their rows
+ * @param notes what the erasure cannot reach, for its report
+ */
+public record Subject(
+        String description,
+        List<NodeRef> nodes,
+        List<Integer> types,
+        List<PropertyRef> properties,
+        List<String> notes) {
+    public Subject {
+        nodes = List.copyOf(nodes);
+        types = List.copyOf(types);
+        properties = List.copyOf(properties);
+        notes = List.copyOf(notes);
+    }
+
+    /** A property of a type. */
+    public record PropertyRef(int type, int number) {}
+
+    Tuple encode() {
+        return Tuple.of(
+                description,
+                Tuple.ofAll(nodes.stream().map(node -> Tuple.of(node.type(), node.key())).toList()),
+                Tuple.ofAll(types),
+                Tuple.ofAll(
+                        properties.stream()
+                                .map(each -> Tuple.of(each.type(), each.number()))
+                                .toList()),
+                Tuple.ofAll(notes));
+    }
+
+    static Subject decode(Tuple row) {
+        return new Subject(
+                row.string(0),
+                list(
+                        row.tuple(1),
+                        (all, i) -> new NodeRef(integer(all.tuple(i), 0), all.tuple(i).tuple(1))),
+                list(row.tuple(2), Subject::integer),
+                list(
+                        row.tuple(3),
+                        (all, i) ->
+                                new PropertyRef(
+                                        integer(all.tuple(i), 0), integer(all.tuple(i), 1))),
+                list(row.tuple(4), Tuple::string));
+    }
+
+    private static <T> List<T> list(Tuple all, BiFunction<Tuple, Integer, T> element) {
+        return IntStream.range(0, all.size()).mapToObj(i -> element.apply(all, i)).toList();
+    }
+
+    private static int integer(Tuple tuple, int index) {
+        return Math.toIntExact(tuple.number(index));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.hedgerow.graph.storage;
+
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+
+/** What erasures leave for the readers of old commits. */
+public final class ErasedRows {
+    private ErasedRows() {}
+
+    /** Grows when old commits change. Whatever was derived from them earlier is invalid. */
+    public static long epoch(Reader now, GraphId graph) {
+        return now.get(epochKey(graph)).map(Transaction::counter).orElse(0L);
+    }
+
+    public static void nextEpoch(Transaction tx, GraphId graph) {
+        tx.add(epochKey(graph), 1);
+    }
+
+    private static Key epochKey(GraphId graph) {
+        return GraphKeys.GRAPH.key(graph.value(), "ee");
+    }
+
+    /**
+     * Takes erased rows out of the counter of a type. The counter can have a version for every
+     * commit, so only its newest one changes, and a row corrects the others.
+     *
+     * @param delta the erased rows that the commit has inserted, less those that it has deleted
+     */
+    public static void uncount(
+            Transaction tx, BranchKeys space, int type, CommitTimestamp commit, long delta) {
+        tx.add(space.count(type), -delta);
+        tx.putVersionstamped(
+                GraphKeys.GRAPH,
+                space.corrections(type).with(Tuple.COMMIT_STAMP, commit),
+                Tuple.of(delta));
+    }
+
+    /** The number of erased rows that the counter of a type includes in a layer. */
+    public static long counted(Reader now, Layer layer, int type) {
+        CommitTimestamp at = layer.reader().stamp();
+        if (!now.stamp().isAfter(at)) {
+            return 0;
+        }
+        Tuple prefix = layer.space().corrections(type);
+        long rows = 0;
+        for (var entry :
+                now.stream(
+                        KeyRange.below(GraphKeys.GRAPH, prefix)
+                                .startingAt(Key.of(GraphKeys.GRAPH, prefix.with(at.next()))))) {
+            rows +=
+                    GraphKeys.inBranch(entry.key()).stamp(3).isAfter(at)
+                            ? 0
+                            : entry.tuple().number(0);
+        }
+        return rows;
+    }
+}

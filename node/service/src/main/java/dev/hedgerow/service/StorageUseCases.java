@@ -1,0 +1,345 @@
+package dev.hedgerow.service;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.retention.CompactGraph;
+import dev.hedgerow.service.retention.Copies;
+import dev.hedgerow.service.retention.DeletedGraphs;
+import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.service.retention.GraphSizes;
+import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import java.lang.System.Logger.Level;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** What the store keeps: the retention, compaction and erasure of graphs, and backups. */
+public final class StorageUseCases {
+    private static final System.Logger LOG = System.getLogger(StorageUseCases.class.getName());
+
+    private final ServiceDependencies serviceDependencies;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor idempotentExecutor;
+    private final GraphSizes sizes;
+    private final DeletedGraphs deletedGraphs;
+    private final Erase erase;
+    private final CompactGraph compactGraph;
+
+    StorageUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            IdempotentExecutor idempotentExecutor,
+            GraphSizes sizes,
+            DeletedGraphs deletedGraphs,
+            Erase erase,
+            CompactGraph compactGraph) {
+        this.sizes = sizes;
+        this.deletedGraphs = deletedGraphs;
+        this.erase = erase;
+        this.compactGraph = compactGraph;
+        this.serviceDependencies = serviceDependencies;
+        this.authorizer = authorizer;
+        this.idempotentExecutor = idempotentExecutor;
+    }
+
+    /**
+     * The retention and the size of a graph on this node.
+     *
+     * @param scope its retention and horizon
+     * @param diskBytes approximately, after compression
+     */
+    public record GraphStorage(
+            CatalogEntry graph, Store.Scope scope, Store.Usage usage, long diskBytes) {}
+
+    /** Measures a graph. The sizes of a large one can be some minutes old. */
+    public GraphStorage show(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a graph", graph);
+        Store store = serviceDependencies.store();
+        return new GraphStorage(
+                open.entry(),
+                store.transact(tx -> scope(tx, open)),
+                sizes.usage(open.id()),
+                store.versions().bytes(open.keys()));
+    }
+
+    private static Store.Scope scope(Reader reader, Graph graph) {
+        return Store.Scope.find(reader, graph.keys())
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.GRAPH_NOT_FOUND,
+                                "The graph '%s' was deleted".formatted(graph.entry().name())));
+    }
+
+    /**
+     * Sets how long the commits of a graph stay readable after the next one.
+     *
+     * @param retention empty for ever. A longer one brings nothing back.
+     */
+    public GraphStorage retain(Principal principal, String graph, Optional<Duration> retention) {
+        Graph open =
+                authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
+        serviceDependencies
+                .store()
+                .transact(tx -> {
+                    scope(tx, open).retain(tx, retention);
+                    return retention;
+                });
+        return show(principal, open.id().value());
+    }
+
+    /** Those of the commits whose state is older than the retention, and not protected. */
+    public Set<CommitTimestamp> unreadable(
+            Principal principal, String graph, List<Commit> commits) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
+        CommitTimestamp horizon =
+                serviceDependencies.store().transact(tx -> scope(tx, open)).horizon();
+        return commits.stream()
+                .map(Commit::id)
+                .filter(commit -> horizon.isAfter(commit) && !isReadable(open, commit))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isReadable(Graph graph, CommitTimestamp commit) {
+        try (var _ = graph.view(new ViewAddress.AtCommit(commit))) {
+            return true;
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.HISTORY_GONE) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Starts to remove what the retention of a graph does not keep. */
+    public OperationId compact(Principal principal, String graph, Optional<String> key) {
+        return start(
+                principal,
+                "compact a graph",
+                key,
+                "compact " + graph,
+                (tx, origin) -> {
+                    GraphId id =
+                            authorizer
+                                    .graph(
+                                            tx,
+                                            principal,
+                                            AccessLevel.ADMINISTER,
+                                            "compact a graph",
+                                            graph)
+                                    .id();
+                    return serviceDependencies
+                            .operations()
+                            .enqueue(
+                                    tx, compactGraph, new CompactGraph.Request(id.value()), origin);
+                });
+    }
+
+    /** Starts to erase a node with its edges from every commit and every file. */
+    public OperationId erase(
+            Principal principal, String graph, EntityKey.NodeKey node, Optional<String> key) {
+        return start(
+                principal,
+                "erase a node",
+                key,
+                "erase %s\n%s".formatted(graph, node),
+                (tx, origin) -> {
+                    CatalogEntry entry =
+                            authorizer.graph(
+                                    tx, principal, AccessLevel.ADMINISTER, "erase a node", graph);
+
+                    authorizer.checkBranch(principal, "erase a node", Branch.MAIN);
+                    String id = new Ids(serviceDependencies.environment()).body();
+                    String subject =
+                            serviceDependencies.graphs().erasure(entry.id(), id).plan(tx, node);
+                    return serviceDependencies
+                            .operations()
+                            .enqueue(
+                                    tx,
+                                    erase,
+                                    new Erase.Request(
+                                            entry.id().value(), entry.name(), id, subject),
+                                    origin);
+                });
+    }
+
+    /**
+     * Deletes a graph permanently, and starts to erase it from every file.
+     *
+     * @param graph a name means a deleted graph only if no graph has it now
+     */
+    public OperationId purge(Principal principal, String graph, Optional<String> key) {
+        return start(
+                principal,
+                "purge a graph",
+                key,
+                "purge graph " + graph,
+                (tx, origin) -> {
+                    Optional<CatalogEntry> deleted =
+                            serviceDependencies
+                                            .graphs()
+                                            .find(tx, principal.tenant(), graph)
+                                            .isPresent()
+                                    ? Optional.empty()
+                                    : deletedGraphs.find(tx.snapshot(), principal, graph);
+                    CatalogEntry entry =
+                            deleted.orElseGet(() ->
+                                    authorizer.graph(
+                                            tx,
+                                            principal,
+                                            AccessLevel.ADMINISTER,
+                                            "purge a graph",
+                                            graph));
+                    if (deleted.isEmpty()) {
+                        deletedGraphs.deleteNow(tx, entry, principal.actor());
+                    }
+                    return deletedGraphs.purge(tx, entry, origin);
+                });
+    }
+
+    private OperationId start(
+            Principal principal,
+            String what,
+            Optional<String> key,
+            String act,
+            BiFunction<Transaction, Origin, OperationId> enqueue) {
+        authorizer.check(principal, AccessLevel.ADMINISTER, what);
+        var origin = Origin.of(principal.actor(), principal.tenant());
+        return new OperationId(
+                idempotentExecutor
+                        .execute(principal, key, act, tx -> enqueue.apply(tx, origin).value())
+                        .text());
+    }
+
+    /**
+     * A graph that can be undeleted.
+     *
+     * @param expires it is removed within an hour after this time
+     */
+    public record Deleted(CatalogEntry graph, Instant deleted, Instant expires) {}
+
+    /** The caller's deleted graphs after the one with the given id, ordered by id. */
+    public List<Deleted> deleted(Principal principal, Optional<String> after, int limit) {
+        authorizer.check(principal, AccessLevel.ADMINISTER, "list deleted graphs");
+        try (var now = serviceDependencies.store().snapshot()) {
+            return deletedGraphs
+                    .list(now, principal)
+                    .filter(each -> each.entry().id().value().compareTo(after.orElse("")) > 0)
+                    .limit(limit)
+                    .map(each ->
+                            new Deleted(
+                                    each.entry(),
+                                    each.deleted(),
+                                    each.deleted().plus(DeletedGraphs.KEPT)))
+                    .toList();
+        }
+    }
+
+    /** Creates the schedule that removes expired graphs. */
+    public void scheduleExpiry() {
+        deletedGraphs.schedule();
+    }
+
+    /**
+     * A completed backup.
+     *
+     * @param folder on the node's machine
+     * @param stamp the newest transaction in it
+     */
+    public record CreatedBackup(String folder, CommitTimestamp stamp, long bytes) {}
+
+    /**
+     * Backs up the store at one timestamp into a folder of the node's machine, while the node runs.
+     *
+     * @param folder an absolute path; empty or new
+     * @param checkPlace throws if the node would not keep a backup in that directory
+     * @throws HedgerowException INVALID_REQUEST, ALREADY_EXISTS, DISK_FULL, INPUT_OUTPUT
+     */
+    public CreatedBackup backup(
+            Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "back up the node");
+        String act = "backup " + folder;
+        Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
+        if (earlier.isPresent()) {
+            return decode(folder, earlier.orElseThrow());
+        }
+        Path target = path(folder);
+        checkPlace.accept(target);
+        serviceDependencies.store().catchUp();
+        if (PrivateFolders.isEmpty(target)) {
+            // a backup has all secrets of the store
+            var _ = PrivateFolders.make(target);
+        }
+        Backup backup = serviceDependencies.store().backup(target);
+        LOG.log(
+                Level.INFO,
+                "backup up to {0} in {1} created by {2}",
+                backup.stamp(),
+                folder,
+                principal.actor());
+        IdempotentExecutor.IdempotentResult idempotentResult =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        act,
+                        tx -> {
+                            Copies.recordBackup(
+                                    tx,
+                                    backup.stamp(),
+                                    serviceDependencies
+                                            .cluster()
+                                            .map(member -> folder + " on " + member.self())
+                                            .orElse(folder));
+                            return backup.stamp() + " " + backup.bytes();
+                        });
+        return decode(folder, idempotentResult.text());
+    }
+
+    private static CreatedBackup decode(String folder, String result) {
+        int space = result.indexOf(' ');
+        return new CreatedBackup(
+                folder,
+                GraphUseCases.commit(result.substring(0, space)),
+                Long.parseLong(result.substring(space + 1)));
+    }
+
+    private static Path path(String folder) {
+        try {
+            Path path = Path.of(folder);
+            if (path.isAbsolute()) {
+                return LocalPaths.requireLocal(path.normalize());
+            }
+        } catch (InvalidPathException e) {
+            // reported below, like a path that is not absolute
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "'%s' is not an absolute path of a directory on the node's machine"
+                        .formatted(folder));
+    }
+}

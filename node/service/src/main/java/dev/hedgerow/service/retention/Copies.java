@@ -1,0 +1,97 @@
+package dev.hedgerow.service.retention;
+
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.service.retention.ErasureReport.Copy;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Lists the places that can still have the data of a graph after an erasure. */
+public final class Copies {
+    private static final Subspace SERVICE = new Subspace(20, "service");
+    private static final String BACKUP = "backup";
+
+    /** Further copies of one kind are only counted. */
+    private static final int LISTED_MAX = 20;
+
+    private final Store store;
+    private final Map<String, Source> sources = new LinkedHashMap<>();
+
+    /** Describes the copies of one kind. */
+    @FunctionalInterface
+    private interface Source {
+        Stream<String> of(Reader now, CatalogEntry graph);
+    }
+
+    public Copies(Store store, Graphs graphs) {
+        this.store = store;
+        sources.put(BACKUP, Copies::backups);
+        sources.put(
+                "deleted graph",
+                (now, graph) ->
+                        graphs.deleted(now, Optional.of(graph.tenant()))
+                                .map(Graphs.DeletedGraph::entry)
+                                .filter(other -> other.name().equals(graph.name()))
+                                .map(other -> "%s had the same name".formatted(other.id())));
+        sources.put(
+                "logs",
+                (_, _) ->
+                        Stream.of(
+                                "slow queries and errors in the log files of the nodes can quote values"));
+        sources.put(
+                "texts",
+                (_, _) ->
+                        Stream.of(
+                                "other values that people have typed into messages, reviews or saved queries"));
+        sources.put(
+                "outside",
+                (_, _) -> Stream.of("source files, exports, and readers of the change feed"));
+    }
+
+    /** Records a backup, so that later reports name it. */
+    public static void recordBackup(Transaction tx, CommitTimestamp upTo, String place) {
+        tx.put(SERVICE.key(BACKUP, upTo, place), Tuple.of());
+    }
+
+    private static Stream<String> backups(Reader now, CatalogEntry graph) {
+        KeyRange since =
+                KeyRange.below(SERVICE, Tuple.of(BACKUP))
+                        .startingAt(SERVICE.key(BACKUP, graph.created()));
+        return StreamSupport.stream(now.stream(since).spliterator(), false)
+                .map(entry -> entry.key().tuple())
+                .map(key ->
+                        "%s, of %s"
+                                .formatted(
+                                        key.string(2),
+                                        key.stamp(1).instant().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    List<Copy> of(CatalogEntry graph) {
+        var copies = new ArrayList<Copy>();
+        try (var now = store.snapshot()) {
+            sources.forEach((kind, source) -> {
+                List<String> all = source.of(now, graph).toList();
+                all.stream()
+                        .limit(LISTED_MAX)
+                        .forEach(detail -> copies.add(new Copy(kind, detail)));
+                if (all.size() > LISTED_MAX) {
+                    copies.add(new Copy(kind, "%d more".formatted(all.size() - LISTED_MAX)));
+                }
+            });
+        }
+        return copies;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.hedgerow.service.retention;
+
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs.DeletedGraph;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Schedule;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The life of a deleted graph. It keeps its rows, releases, reviews and placement for {@link
+ * #KEPT}. As an operation, which runs every hour, it removes the graphs whose time is over.
+ */
+public final class DeletedGraphs implements OperationType<DeletedGraphs.Request> {
+    public static final Duration KEPT = Duration.ofDays(7);
+
+    private static final Origin ORIGIN = Origin.of("graphs", "graphs");
+    private static final int NAMED_MAX = 10;
+
+    private final ServiceDependencies parts;
+    private final RemoveGraph removeGraph;
+    private final Erase erase;
+
+    public DeletedGraphs(ServiceDependencies parts, RemoveGraph removeGraph, Erase erase) {
+        this.parts = parts;
+        this.removeGraph = removeGraph;
+        this.erase = erase;
+    }
+
+    /** The stored request. */
+    public record Request() {}
+
+    /**
+     * Deletes a graph and cancels its operations.
+     *
+     * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have
+     *     finished
+     */
+    public void delete(Transaction tx, CatalogEntry graph, String actor) {
+        if (parts.operations().inFlight(tx, Erase.of(graph.id()))) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "An erasure of the graph '%s' has not ended: wait for it, or purge the graph"
+                            .formatted(graph.name()));
+        }
+        deleteNow(tx, graph, actor);
+    }
+
+    /** {@link #delete} that also cancels erasures. The caller then purges the graph. */
+    public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
+        parts.graphs().delete(tx, graph.id());
+        var _ =
+                parts.operations()
+                        .cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
+    }
+
+    /** Frees the memory and the derived files of a graph that can still be undeleted. */
+    public OperationId unload(Transaction tx, CatalogEntry graph, Origin origin) {
+        return enqueue(tx, graph, RemoveGraph.Extent.MEMORY, origin);
+    }
+
+    /** Ends a deleted graph. Garbage collection removes its versions from the files later. */
+    public OperationId remove(Transaction tx, CatalogEntry graph, Origin origin) {
+        abandon(tx, graph);
+        return enqueue(tx, graph, RemoveGraph.Extent.ROWS, origin);
+    }
+
+    /** Ends a deleted graph, and returns the operation that erases it from all files. */
+    public OperationId purge(Transaction tx, CatalogEntry graph, Origin origin) {
+        abandon(tx, graph);
+        OperationId erasure =
+                parts.operations()
+                        .enqueue(
+                                tx,
+                                erase,
+                                new Erase.Request(
+                                        graph.id().value(), graph.name(), "", "the graph"),
+                                origin);
+        // only the node with the volume can free the placement, and it may be lost
+        var _ = enqueue(tx, graph, RemoveGraph.Extent.PLACEMENT, origin);
+        return erasure;
+    }
+
+    private void abandon(Transaction tx, CatalogEntry graph) {
+        parts.graphs().abandon(tx, graph);
+        var _ = parts.fleet().deallocate(tx, graph.id());
+    }
+
+    private OperationId enqueue(
+            Transaction tx, CatalogEntry graph, RemoveGraph.Extent extent, Origin origin) {
+        return parts.operations()
+                .enqueue(
+                        tx,
+                        removeGraph,
+                        new RemoveGraph.Request(graph.id().value(), graph.name(), extent),
+                        origin);
+    }
+
+    /** The deleted graphs that the caller can access. */
+    public Stream<DeletedGraph> list(Reader reader, Principal principal) {
+        return parts.graphs()
+                .deleted(reader, Optional.of(principal.tenant()))
+                .filter(each -> principal.scope().includes(each.entry().id()));
+    }
+
+    /**
+     * A deleted graph by id, or by a name that only one has.
+     *
+     * @throws HedgerowException INVALID_REQUEST if several have the name
+     */
+    public Optional<CatalogEntry> find(Reader reader, Principal principal, String nameOrId) {
+        List<CatalogEntry> found =
+                list(reader, principal)
+                        .map(DeletedGraph::entry)
+                        .filter(each ->
+                                each.name().equals(nameOrId) || each.id().value().equals(nameOrId))
+                        .limit(NAMED_MAX)
+                        .toList();
+        if (found.size() > 1) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Several deleted graphs had the name '%s': give one of the ids %s"
+                            .formatted(nameOrId, found.stream().map(CatalogEntry::id).toList()));
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Creates the schedule of this operation, unless it exists. */
+    public void schedule() {
+        var plan = new Schedule.Plan(Duration.ofHours(1), Schedule.Overlap.SKIP, 1_000);
+        var _ = new Schedules(parts.operations()).put(kind(), this, new Request(), plan, ORIGIN);
+    }
+
+    @Override
+    public String kind() {
+        return "expire-graphs";
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(Target.exclusive("catalog", "deleted graphs"));
+    }
+
+    @Override
+    public Duration retention() {
+        return Duration.ofDays(1);
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        steps.run("expire", () -> expire(steps.progress()::check));
+    }
+
+    private void expire(Runnable check) {
+        Instant before = parts.store().expiryTime().minus(KEPT);
+        List<DeletedGraph> expired;
+        try (var now = parts.store().snapshot()) {
+            expired =
+                    parts.graphs()
+                            .deleted(now, Optional.empty())
+                            .filter(each -> each.deleted().isBefore(before))
+                            .toList();
+        }
+        for (DeletedGraph graph : expired) {
+            check.run();
+            var origin = Origin.of(ORIGIN.actor(), graph.entry().tenant());
+            // it can have been undeleted, and deleted again
+            var _ =
+                    parts.store()
+                            .transact(tx ->
+                                    parts.graphs()
+                                            .deleted(tx, graph.entry())
+                                            .filter(graph::equals)
+                                            .map(_ -> remove(tx, graph.entry(), origin)));
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package dev.hedgerow.service.retention;
+
+import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.RetryPolicy;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.retention.ErasureReport.Copy;
+import dev.hedgerow.service.review.ReviewEraser;
+import dev.hedgerow.service.review.ReviewStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Operation that erases a node, dropped types and properties, or a whole graph: from the rows of
+ * the store, and then from the files of all members. Every step can be repeated.
+ */
+public final class Erase implements OperationType<Erase.Request> {
+    public static final String KIND = "erase";
+
+    /** One erasure runs at a time, so that a member that is down keeps only one worker busy. */
+    public static final Target ERASURES = Target.exclusive("erasure", "store");
+
+    private final ServiceDependencies parts;
+    private final Copies copies;
+
+    public Erase(ServiceDependencies parts) {
+        this.parts = parts;
+        copies = new Copies(parts.store(), parts.graphs());
+    }
+
+    /**
+     * The stored request. It has no key of a node.
+     *
+     * @param erasure the id of the {@link Erasure}; empty for a whole graph, which is abandoned
+     * @param subject a description of what is erased
+     */
+    public record Request(String graph, String name, String erasure, String subject) {}
+
+    /** The result of the step that ends the erasure in the graph. */
+    record Removed(Map<String, Long> versions) {}
+
+    /** The result of a step that lists something. */
+    record Lines(List<String> lines) {}
+
+    /** The erasures of one graph. */
+    public static Target of(GraphId graph) {
+        return Target.exclusive("erasure", graph.value());
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    /** A schema change can copy rows, so none runs meanwhile. */
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(
+                Target.shared("graph", request.graph()),
+                Target.exclusive("schema", request.graph()),
+                of(new GraphId(request.graph())),
+                ERASURES);
+    }
+
+    /** It waits for bulk loads and for members. */
+    @Override
+    public RetryPolicy retry() {
+        return new RetryPolicy(
+                RetryPolicy.ATTEMPTS_MAX, Duration.ofSeconds(1), Duration.ofMinutes(10), Set.of());
+    }
+
+    @Override
+    public Duration deadline() {
+        return Duration.ofDays(365);
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        var graph = new GraphId(request.graph());
+        CatalogEntry entry = parts.graphs().lastEntry(graph);
+        var removed = new TreeMap<String, Long>();
+        var remaining = new ArrayList<Copy>();
+        boolean isWhole = request.erasure().isEmpty();
+        Erasure erasure = parts.graphs().erasure(graph, request.erasure());
+        String actor = steps.origin().actor();
+        if (!isWhole) {
+            Supplier<List<String>> rows =
+                    () ->
+                            erasure.run(
+                                    actor,
+                                    read -> steps.progress().at(read, "versions"),
+                                    waiting(steps));
+            step(steps, "rows", Lines.class, () -> new Lines(rows.get()))
+                    .lines()
+                    .forEach(note -> remaining.add(new Copy("commits", note)));
+        }
+        removed.put(
+                "review versions",
+                step(
+                        steps,
+                        "reviews",
+                        Long.class,
+                        () -> {
+                            var reviews = new ReviewEraser(parts.store(), graph, settle(steps));
+                            return isWhole ? reviews.eraseAll() : reviews.erase(erasure.mentions());
+                        }));
+        removed.put(
+                "operation records",
+                step(
+                        steps,
+                        "operations",
+                        Long.class,
+                        () ->
+                                (long)
+                                        parts.operations()
+                                                .erase(
+                                                        each -> quotesRows(each, entry),
+                                                        settle(steps))));
+        if (!isWhole) {
+            CommitTimestamp upTo = settle(steps);
+            removed.putAll(
+                    steps.commit(
+                                    "record",
+                                    Removed.class,
+                                    tx -> new Removed(erasure.finish(tx, actor, upTo)))
+                            .versions());
+        }
+        Lines members =
+                step(steps, "files", Lines.class, () -> new Lines(purge(graph, isWhole, steps)));
+        remaining.addAll(copies.of(entry));
+        steps.output(
+                new ErasureReport(
+                        request.name(), request.subject(), removed, members.lines(), remaining));
+    }
+
+    /** Errors of the store name keys, which must not get into the record of this operation. */
+    private static <T> T step(Steps steps, String name, Class<T> type, Supplier<T> body) {
+        return steps.run(
+                name,
+                type,
+                () -> {
+                    try {
+                        return body.get();
+                    } catch (HedgerowException e) {
+                        throw switch (e.failure()) {
+                            case LOCKED ->
+                                    HedgerowException.of(
+                                            Failure.LOCKED,
+                                            "A bulk load, a large merge or a long read holds the erasure up; it continues later");
+                            case TRANSACTION_CONFLICT ->
+                                    HedgerowException.of(
+                                            Failure.TRANSACTION_CONFLICT,
+                                            "Other writers keep changing the erased data; the erasure continues later");
+                            default -> e;
+                        };
+                    }
+                });
+    }
+
+    private CommitTimestamp settle(Steps steps) {
+        return parts.store().versions().settle(waiting(steps));
+    }
+
+    /** Shows what a step waits for, and stops it when the operation must stop. */
+    static Consumer<String> waiting(Steps steps) {
+        return reason -> steps.progress().at(0, "done, waiting for " + reason);
+    }
+
+    /** Errors name the rows that prevent a change. */
+    private static boolean quotesRows(Operation operation, CatalogEntry graph) {
+        if (operation.kind().equals(ApplySchemaToGraphs.KIND)) {
+            return operation.origin().tenant().equals(graph.tenant())
+                    && Operations.output(operation, ApplySchemaToGraphs.Report.class)
+                            .map(report -> report.failed() > 0)
+                            .orElse(operation.state().ended());
+        }
+        return operation
+                        .fault()
+                        .filter(fault ->
+                                !operation.kind().equals(KIND)
+                                        || fault.code() == Failure.ROWS_INVALID)
+                        .isPresent()
+                && operation.targets().stream()
+                        .anyMatch(target -> target.id().equals(graph.id().value()));
+    }
+
+    private List<String> purge(GraphId graph, boolean isWhole, Steps steps) {
+        var ranges = new ArrayList<>(ReviewStore.keys(graph));
+        ranges.add(Operations.keys());
+        ranges.add(Graphs.keys(graph));
+        var members = new ArrayList<String>();
+        Runnable files =
+                () ->
+                        parts.store()
+                                .versions()
+                                .purge(ranges, waiting(steps))
+                                .forEach(member -> members.add(member.value()));
+        if (isWhole) {
+            parts.queries().drop(graph);
+            parts.graphs().removeRows(graph, _ -> files.run());
+        } else {
+            files.run();
+        }
+        return members;
+    }
+}
