@@ -44,6 +44,8 @@
  * graph 'ef'                                 fencing token of erasures
  * graph 'es' erasure                         what an erasure removes, until it ends
  * graph 'er' erasure kind                    counter: the versions that it has removed
+ * graph 'g' name                             a tag: the row of a branch, then commit and message
+ * graph 'gc', graph 'gc' actor               number of tags
  * graph 't'                                  home of idempotency keys
  * graph branch 'n' type key…                 node: byte 01, then the row's tuple
  * graph branch 'e' type (from) (to) key…     edge: the same

@@ -37,6 +37,13 @@ class RewriteMutantsTest {
                             "cypher.operator.EntityScan",
                             "ranges.isSingle() ? null : new ValueIds(memory)",
                             "null"),
+                    new Mutant(
+                            "cypher.optimizer.Bound", "either(each.unless, unless)", "each.unless"),
+                    new Mutant("cypher.optimizer.Bound", "&& isNeverTrue(arguments.getLast())", ""),
+                    new Mutant(
+                            "cypher.optimizer.AccessPaths",
+                            "earlier = Bound.either(earlier, part);",
+                            ""),
                     new Mutant("cypher.operator.Sort", "&& isBeyond(batch, (int) most)", ""),
                     new Mutant(
                             "cypher.operator.CountNeighbours",
@@ -60,7 +67,7 @@ class RewriteMutantsTest {
                             "cypher.plan.AggregationPlanner", "&& isMatched(counted, steps)", ""),
                     new Mutant(
                             "cypher.plan.MatchPlanner",
-                            "new QueryPlan(parts, true,",
+                            "new QueryPlan(parts, distinct,",
                             "new QueryPlan(parts, false,"),
                     new Mutant("cypher.plan.MatchPlanner", "if (!used.isEmpty())", "if (false)"),
                     new Mutant(
