@@ -17,7 +17,7 @@ from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .graph import Graph, schema_text
-from .models import GraphInfo, Import, Token
+from .models import DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 
 
@@ -52,6 +52,19 @@ class Client:
     def graphs(self) -> list[GraphInfo]:
         """All graphs, ordered by name."""
         return [build(GraphInfo, each) for each in pages(self._transport, path("graphs"), "graphs")]
+
+    def deleted_graphs(self) -> list[DeletedGraph]:
+        """The graphs that can be undeleted."""
+        found = pages(self._transport, path("deleted-graphs"), "graphs")
+        return [build(DeletedGraph, each) for each in found]
+
+    def undelete_graph(
+        self, graph: str, *, name: str | None = None, key: str | None = None
+    ) -> Graph:
+        """Brings a deleted graph back by its name or id. ``name`` gives it another name."""
+        body = {"name": name} if name else {}
+        call = Call("POST", path("graphs", graph, "undelete"), body=body, key=key or new_key())
+        return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
         self, name: str, schema: str | os.PathLike[str], *, key: str | None = None

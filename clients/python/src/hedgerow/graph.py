@@ -21,6 +21,7 @@ from .models import (
     Commit,
     Diff,
     GraphInfo,
+    GraphStorage,
     MergePreview,
     NodeChange,
     Release,
@@ -445,9 +446,28 @@ class Graph:
         plan = self._post("schema/apply", {**schema_text(schema), "on": at}, key)
         return operation_of(self._transport, plan["operation"]) if plan.get("operation") else None
 
-    def delete(self, *, key: str | None = None) -> Operation:
-        """Deletes the graph with its history. The operation removes its files."""
-        call = Call("DELETE", self._path(), key=key or new_key())
+    def storage(self) -> GraphStorage:
+        """The retention, and the bytes of the state and of the history."""
+        return build(GraphStorage, self._get("storage"))
+
+    def retain(self, days: int | None) -> GraphStorage:
+        """Sets how long old commits stay readable; ``None`` for ever."""
+        call = Call("PUT", self._path("retention"), body={} if days is None else {"days": days})
+        return build(GraphStorage, self._transport.json(call))
+
+    def compact(self, *, key: str | None = None) -> Operation:
+        """Frees the disk space of history that the retention does not keep."""
+        return operation_of(self._transport, self._post("compact", None, key))
+
+    def erase(self, type: str, *node_key: str | int, key: str | None = None) -> Operation:
+        """Erases a node and its edges from all history and files. The output is a report."""
+        body = {"type": type, "key": [str(part) for part in node_key]}
+        return operation_of(self._transport, self._post("erase", body, key))
+
+    def delete(self, *, purge: bool = False, key: str | None = None) -> Operation:
+        """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
+        query = {"purge": "true"} if purge else {}
+        call = Call("DELETE", self._path(), query, key=key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
     def _path(self, *segments: str) -> str:

@@ -90,6 +90,7 @@ class Commit:
     Attributes:
         commit: Its id. Queries accept it as ``at``.
         counts: The changed rows by type.
+        readable: False if its state is older than the retention of the graph.
         replayed: Whether an earlier call with the same key made the commit.
         read: The number of rows of a load, also those without a change.
         preview: Whether nothing was written. ``commit`` is then the newest one.
@@ -103,6 +104,7 @@ class Commit:
     actor: str = ""
     message: str = ""
     merged_from: str | None = None
+    readable: bool = True
     replayed: bool = False
     read: int | None = None
     preview: bool = False
@@ -421,6 +423,35 @@ class GraphInfo:
     schema_version: int
     branch: str = "main"
     counts: dict[str, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class GraphStorage:
+    """The retention and the size of a graph.
+
+    Attributes:
+        state_bytes: Of the current rows, indexes and logs, before compression.
+        history_bytes: Of older versions and deleted rows, before compression.
+        disk_bytes: Of both on disk, approximately.
+        retention_days: ``None`` if the whole history is kept.
+        readable_since: ``None`` if the whole history is readable.
+    """
+
+    state_bytes: int
+    history_bytes: int
+    disk_bytes: int
+    retention_days: int | None = None
+    readable_since: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class DeletedGraph:
+    """A graph that can be undeleted until ``expires_at``."""
+
+    id: str
+    name: str
+    deleted_at: datetime
+    expires_at: datetime
 
 
 @dataclass(frozen=True, slots=True)

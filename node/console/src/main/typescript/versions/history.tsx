@@ -2,13 +2,14 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitBranch, GitMerge, SquareTerminal, Table2 } from "lucide-react";
-import type { Commit } from "../base/api";
+import type { Commit, GraphStorage } from "../base/api";
 import { get, graphPath, useBranches, useCommits } from "../base/data";
 import { count, short, totals } from "../base/format";
 import { Button, CopyButton, Link, Loaded, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
 import { Page } from "../frame";
+import { bytes } from "../operate/data";
 import { Difference } from "./difference";
 import { RestoreButton } from "./restore";
 
@@ -77,6 +78,7 @@ function CommitItem(options: { graph: string; branch: string; commit: Commit; is
                 <span className="ellipsis">
                     {commit.mergedFrom && <GitMerge />}
                     {commit.message || "No message"}
+                    {!commit.readable && <span className="faint"> (expired)</span>}
                 </span>
                 <CommitCounts commit={commit} />
                 <span className="muted ellipsis">{commit.actor}</span>
@@ -85,9 +87,21 @@ function CommitItem(options: { graph: string; branch: string; commit: Commit; is
                     <Time of={commit.at} />
                 </span>
             </summary>
-            {open && <CommitDetails {...options} />}
+            {open && commit.readable && <CommitDetails {...options} />}
+            {open && !commit.readable && <p className="faint">This commit is older than the graph's retention.</p>}
         </details>
     );
+}
+
+function Retention({ graph }: { graph: string }) {
+    const { data } = useQuery({
+        queryKey: ["storage", graph],
+        queryFn: ({ signal }) => get<GraphStorage>(`${graphPath(graph)}/storage`, signal),
+    });
+    if (!data) return null;
+    const kept = data.retentionDays ? `Commits stay readable for ${data.retentionDays} d` : "The whole history is kept";
+    const sizes = `State: ${bytes(data.stateBytes)}, history: ${bytes(data.historyBytes)}`;
+    return <p className="faint">{`${kept}. ${sizes}.`}</p>;
 }
 
 export default function HistoryView({ graph, branch }: { graph: string; branch: string }) {
@@ -135,6 +149,7 @@ export default function HistoryView({ graph, branch }: { graph: string; branch: 
                     </>
                 )}
             </Loaded>
+            <Retention graph={graph} />
         </Page>
     );
 }

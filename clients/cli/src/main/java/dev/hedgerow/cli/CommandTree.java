@@ -99,7 +99,7 @@ final class CommandTree {
             case "freshness", "warm" -> new FreshnessCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
-            case "cherry-pick", "history", "revert" -> new HistoryCommands(session);
+            case "erase", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
             case "instance" -> new InstanceCommands(session);
             case "key" -> new KeyCommands(session);

@@ -299,6 +299,13 @@ public final class Graphs {
                 .map(mark -> deleted(reader, mark));
     }
 
+    /** The number of deleted graphs of all tenants. */
+    public long deletedCount() {
+        try (var now = store.snapshot()) {
+            return deleted(now, Optional.empty()).count();
+        }
+    }
+
     /** Empty unless the graph can be undeleted. */
     public Optional<DeletedGraph> deleted(Reader reader, CatalogEntry graph) {
         return reader.get(GraphKeys.deleted(graph.tenant(), graph.id()))

@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
@@ -41,6 +42,9 @@ import java.util.stream.Collectors;
 
 /** What the store keeps: the retention, compaction and erasure of graphs, and backups. */
 public final class StorageUseCases {
+    /** The target of all erasures. */
+    public static final Target ERASURES = Erase.ERASURES;
+
     private static final System.Logger LOG = System.getLogger(StorageUseCases.class.getName());
 
     private final ServiceDependencies serviceDependencies;

@@ -68,7 +68,12 @@ public final class UseCases {
                 new IdempotentExecutor(
                         serviceDependencies.store(), serviceDependencies.environment());
         removeGraph = new RemoveGraph(serviceDependencies);
-        erase = new Erase(serviceDependencies);
+        erase =
+                new Erase(
+                        serviceDependencies.store(),
+                        serviceDependencies.graphs(),
+                        serviceDependencies.operations(),
+                        serviceDependencies.queries());
         compactGraph = new CompactGraph(serviceDependencies.store());
         deletedGraphs = new DeletedGraphs(serviceDependencies, removeGraph, erase);
         replaceInstance = ReplaceInstance.of(serviceDependencies);

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
@@ -9,6 +10,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
@@ -28,8 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code graph create|list|show|restore|rename|delete}. */
-@Command(name = "graph", description = "Create, list, show, restore, rename and delete graphs")
+/** The commands {@code graph …}. */
+@Command(
+        name = "graph",
+        description = "Create, list, show, restore and delete graphs, and limit their history")
 public final class GraphCommands {
     static final String SCHEMA =
             "The schema; 'hedgerow help schema-language' explains the language";
@@ -89,7 +93,12 @@ public final class GraphCommands {
                             arity = "0..1",
                             paramLabel = "PATTERN",
                             description = "Only names that match, such as 'cust/*'")
-                    Optional<String> pattern) {
+                    Optional<String> pattern,
+            @Option(names = "--deleted", description = "List the graphs that can be undeleted")
+                    boolean deleted) {
+        if (deleted) {
+            return listDeleted(pattern);
+        }
         List<Graph> graphs = session.node().graphs().all(pattern);
         return session.answer(
                 new Graph.Page(graphs, Optional.empty()),
@@ -98,6 +107,23 @@ public final class GraphCommands {
                                 table(graphs),
                                 pattern.map("No graph matches '%s'."::formatted)
                                         .orElse("There are no graphs.")));
+    }
+
+    private int listDeleted(Optional<String> pattern) {
+        if (pattern.isPresent()) {
+            throw UsageErrors.of("--deleted lists all deleted graphs: leave the pattern out");
+        }
+        List<Graph.Deleted> graphs = session.node().graphs().deleted();
+        Table table = Table.of("GRAPH", "ID", "DELETED", "KEPT UNTIL");
+        graphs.forEach(each ->
+                table.row(
+                        each.name(),
+                        each.id(),
+                        TextFormat.moment(each.deletedAt()),
+                        TextFormat.moment(each.expiresAt())));
+        return session.answer(
+                new Graph.DeletedGraphPage(graphs, Optional.empty()),
+                _ -> session.table(table, "There are no deleted graphs."));
     }
 
     static Table table(List<Graph> graphs) {
@@ -121,10 +147,15 @@ public final class GraphCommands {
 
     @Command(name = "show", description = "Show a graph")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        return session.answer(session.node().graph(graphAddress.graph()).show(), this::print);
+        Graph graph = session.node().graph(graphAddress.graph()).show();
+        var shown = new Shown(graph, session.node().graphs().storage(graph.id()));
+        return session.answer(shown, _ -> print(graph, shown.storage()));
     }
 
-    private void print(Graph graph) {
+    /** The JSON of {@code graph show}. */
+    record Shown(@JsonUnwrapped Graph graph, Graph.Storage storage) {}
+
+    private void print(Graph graph, Graph.Storage storage) {
         Table table = Table.of("GRAPH", graph.name());
         table.row("id", graph.id());
         table.row("tenant", graph.tenant());
@@ -133,8 +164,58 @@ public final class GraphCommands {
         table.row("head", graph.branch() + " at " + graph.commit());
         table.row("holds", CellFormat.totals(graph.counts()));
         table.row("freshness", graph.freshness().map(GraphCommands::freshness).orElse(""));
+        table.row("retention", retention(storage));
+        table.row("state", TextFormat.bytes(storage.stateBytes()));
+        table.row("history", TextFormat.bytes(storage.historyBytes()));
+        table.row("on disk", "about " + TextFormat.bytes(storage.diskBytes()));
         graph.lastOperation().ifPresent(o -> table.row("last operation", describe(o)));
         table.print(session.terminal());
+    }
+
+    private static String retention(Graph.Storage storage) {
+        return storage.retentionDays()
+                        .map(days -> TextFormat.plural(days, "day"))
+                        .orElse("unlimited")
+                + storage.readableSince()
+                        .map(since -> ", readable since " + TextFormat.moment(since))
+                        .orElse("");
+    }
+
+    @Command(
+            name = "retention",
+            description = "Show or set how long old commits stay readable",
+            footer = {
+                "",
+                "A shorter retention makes older commits unreadable within minutes, permanently.",
+                "The log still lists them. Branches, tags and releases keep their commits."
+            })
+    int retention(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(arity = "0..1", paramLabel = "DAYS|unlimited") Optional<String> days) {
+        if (days.filter(text -> !text.matches("[0-9]{1,5}|unlimited")).isPresent()) {
+            throw UsageErrors.of(
+                    "'%s' is not a retention: expected a number of days, or unlimited"
+                            .formatted(days.orElseThrow()));
+        }
+        var graphs = session.node().graphs();
+        Graph.Storage storage =
+                days.isEmpty()
+                        ? graphs.storage(graphAddress.graph())
+                        : graphs.retain(
+                                graphAddress.graph(),
+                                days.filter(text -> !text.equals("unlimited"))
+                                        .map(Integer::valueOf));
+        return session.answer(
+                storage,
+                s -> session.print("The retention of %s is %s".formatted(s.graph(), retention(s))));
+    }
+
+    @Command(
+            name = "compact",
+            description = "Free the disk space of history that the retention does not keep")
+    int compact(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
+        return OperationCommands.watch(
+                session, session.node().graphs().compact(graphAddress.graph()).id());
     }
 
     private static String describe(Operation operation) {
@@ -289,19 +370,47 @@ public final class GraphCommands {
                                         .formatted(graphAddress.graph(), g.name(), g.id())));
     }
 
-    @Command(name = "delete", description = "Delete a graph and all its history")
+    @Command(
+            name = "undelete",
+            description = "Bring back a graph that was deleted in the last seven days")
+    int undelete(
+            @Parameters(
+                            paramLabel = "GRAPH",
+                            description = "Its name or id; 'graph list --deleted' shows both")
+                    String graph,
+            @Option(names = "--as", paramLabel = "NAME", description = "Give it another name")
+                    Optional<String> name) {
+        return session.answer(
+                session.node().graphs().undelete(graph, name),
+                g -> session.print("Undeleted graph %s (%s)".formatted(g.name(), g.id())));
+    }
+
+    @Command(name = "delete", description = "Delete a graph; it can be undeleted for seven days")
     int delete(
             @Parameters(paramLabel = "GRAPH") String name,
+            @Option(
+                            names = "--purge",
+                            description =
+                                    "End it at once, also if it is deleted already, and erase it from all files")
+                    boolean purge,
             @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
             throws IOException {
-        if (!yes && !Confirmation.given(session, name, "all its history")) {
+        if (!yes
+                && !Confirmation.given(
+                        session,
+                        name,
+                        purge ? "all its history, permanently" : "all its history")) {
             return 1;
+        }
+        if (purge) {
+            return OperationCommands.watch(session, session.node().graphs().purge(name).id());
         }
         Operation operation = session.node().graphs().delete(name);
         return session.answer(
                 operation,
-                o ->
+                _ ->
                         session.print(
-                                "Deleted graph %s; %s removes its files".formatted(name, o.id())));
+                                "Deleted graph %s; 'graph undelete' brings it back within seven days"
+                                        .formatted(name)));
     }
 }

@@ -12,6 +12,7 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.GraphClient.Pick;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -210,5 +211,36 @@ public final class HistoryCommands {
                                                 r.graph(),
                                                 r.commit(),
                                                 BranchCommands.rows(r.counts()))));
+    }
+
+    @Command(
+            name = "erase",
+            description = "Erase a node and its edges from all history and all files",
+            footer = {
+                "",
+                "It reaches every branch, tag and release, and cannot be undone. The report lists",
+                "the copies that it cannot reach. 'hedgerow help history' explains it.",
+                "",
+                "Example:",
+                "  hedgerow erase shop Customer C17"
+            })
+    int erase(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Parameters(paramLabel = "TYPE") String type,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "KEY",
+                            description =
+                                    "One value for each property of the key, or the generated id")
+                    List<String> key,
+            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            throws IOException {
+        if (!yes
+                && !Confirmation.given(
+                        session, type + key, "its edges from all history, permanently")) {
+            return 1;
+        }
+        return OperationCommands.watch(
+                session, session.node().graphs().erase(graph, type, key).id());
     }
 }

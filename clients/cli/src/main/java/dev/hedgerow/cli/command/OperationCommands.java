@@ -4,6 +4,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.StepProgress;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -107,6 +108,9 @@ public final class OperationCommands {
                 session.node().operations().watch(id, session.json() ? operation -> {} : lines);
         session.answer(
                 ended, o -> session.print("%s %s in %s".formatted(o.kind(), o.state(), took(o))));
+        if (!session.json()) {
+            OperationOutputs.print(session.terminal(), ended);
+        }
         boolean complete =
                 report(ended).map(report -> SchemaCommands.report(session, report)).orElse(true);
         return complete ? exitCode(ended) : Failure.SCHEMA_INVALID.kind().exitCode();

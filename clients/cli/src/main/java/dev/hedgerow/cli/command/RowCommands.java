@@ -449,7 +449,9 @@ public final class RowCommands {
                     commit.commit(),
                     TextFormat.moment(commit.at()),
                     commit.actor(),
-                    CellFormat.counts(commit.counts()) + merged,
+                    CellFormat.counts(commit.counts())
+                            + merged
+                            + (commit.readable() ? "" : " (expired)"),
                     commit.message());
         }
         return session.answer(log, l -> session.table(table, "There are no commits."));

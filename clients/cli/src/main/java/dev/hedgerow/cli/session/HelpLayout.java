@@ -19,7 +19,7 @@ public final class HelpLayout {
     public static final List<Section> SECTIONS =
             List.of(
                     new Section("Getting started", "demo up import status use help version"),
-                    new Section("Graphs and data", "graph schema load mutate update export"),
+                    new Section("Graphs and data", "graph schema load mutate update export erase"),
                     new Section("Queries", "query shell find node queries warm"),
                     new Section(
                             "Versions",

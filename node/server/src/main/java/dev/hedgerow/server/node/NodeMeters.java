@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.service.StorageUseCases;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -53,7 +54,7 @@ final class NodeMeters implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition stopped = lock.newCondition();
     private boolean running = true;
-    private volatile Counts counts = new Counts(Map.of(), Duration.ZERO, Map.of());
+    private volatile Counts counts = new Counts(Map.of(), Duration.ZERO, Map.of(), 0, 0);
 
     /**
      * The numbers for the metrics.
@@ -61,7 +62,11 @@ final class NodeMeters implements AutoCloseable {
      * @param lag the age of the oldest commit that readers of a release do not see
      */
     private record Counts(
-            Map<String, Integer> graphs, Duration lag, Map<State, Integer> operations) {}
+            Map<String, Integer> graphs,
+            Duration lag,
+            Map<State, Integer> operations,
+            long deleted,
+            int erasures) {}
 
     NodeMeters(
             Fleet fleet,
@@ -100,6 +105,7 @@ final class NodeMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         registerQueryMeters(meters);
+        registerStorageMeters(meters);
         Gauge.builder("hedgerow.working.memory", () -> queries.load().bytes())
                 .description("Bytes that running queries and imports hold")
                 .baseUnit("bytes")
@@ -175,7 +181,15 @@ final class NodeMeters implements AutoCloseable {
             }
             after = page.next();
         } while (after.isPresent());
-        return new Counts(states, lag, operations());
+        return new Counts(
+                states,
+                lag,
+                operations(),
+                graphs.deletedCount(),
+                operations
+                        .pending(StorageUseCases.ERASURES, Page.Request.first(PAGE))
+                        .items()
+                        .size());
     }
 
     private Map<State, Integer> operations() {
@@ -203,6 +217,17 @@ final class NodeMeters implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void registerStorageMeters(MeterRegistry meters) {
+        Gauge.builder("hedgerow.graphs.deleted", () -> counts.deleted())
+                .description("Deleted graphs that can be undeleted")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.erasures.open", () -> counts.erasures())
+                .description("Erasures that have not ended, at most 500")
+                .strongReference(true)
+                .register(meters);
     }
 
     private void registerQueryMeters(MeterRegistry meters) {

@@ -3,6 +3,8 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.service.Quotas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +29,7 @@ class DeletedGraphTest {
     @TempDir Path folder;
 
     @Test
-    void deletedGraphLeavesNoRowNoPlaceAndNoFile() throws IOException {
+    void purgedGraphLeavesNoRowNoPlaceAndNoFile() throws IOException {
         String id;
         Path data;
         try (var server = new LiveServer(folder)) {
@@ -41,12 +44,16 @@ class DeletedGraphTest {
                     server.post("/v1/tokens", Map.of("name", "a", "graphs", List.of("doomed")))
                             .text("token");
 
-            var deleted = server.delete(graph);
+            var deleted = server.delete(graph + "?purge=true");
             assertThat(deleted.status()).isEqualTo(202);
             for (String path : List.of(graph, "/v1/graphs/" + id, "/v1/placements/doomed")) {
                 assertThat(server.get(path).status()).as(path).isEqualTo(404);
             }
-            JsonNode removal = server.ended(deleted.text("id"));
+            JsonNode removal =
+                    server.ended(
+                            server.get("/v1/operations").json().at("/operations/0/id").asString());
+            assertThat(server.ended(deleted.text("id")).get("state").asString())
+                    .isEqualTo("succeeded");
             assertThat(removal.get("state").asString()).isEqualTo("succeeded");
             assertThat(removal.get("targets"))
                     .hasSize(2)
@@ -67,6 +74,88 @@ class DeletedGraphTest {
         assertThat(keys(data, new Subspace(17, "fleet"), id))
                 .containsExactly("[placement, %s]".formatted(id));
         assertThat(keys(data, new Subspace(19, "query"), id)).isEmpty();
+    }
+
+    @Test
+    void deletedGraphComesBackWithItsHistoryReleaseAndTokens() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            String id = server.towns("shop");
+            String graph = "/v1/graphs/shop";
+            server.post(graph + "/branches", Map.of("name", "try"));
+            String released = server.get(graph).text("commit");
+            server.post(graph + "/release", Map.of("action", "promote"));
+            server.post(graph + "/query", Map.of("cypher", "MATCH (t:Town) DETACH DELETE t"));
+            String log = server.get(graph + "/commits").json().get("commits").toString();
+            String secret =
+                    server.post("/v1/tokens", Map.of("name", "a", "graphs", List.of("shop")))
+                            .text("token");
+            server.ended(server.delete(graph).text("id"));
+            server.towns("shop");
+            server.delete(graph);
+            server.towns("shop");
+
+            assertThat(server.get("/v1/deleted-graphs").json().get("graphs")).hasSize(2);
+            assertThat(server.get("/v1/placements").status()).isEqualTo(200);
+            assertThat(server.ask(secret, "GET", "/v1/deleted-graphs", null).status())
+                    .isEqualTo(403);
+            assertThat(server.post(graph + "/undelete", Map.of()).body()).contains("Several", id);
+            String undelete = "/v1/graphs/" + id + "/undelete";
+            assertThat(server.post(undelete, Map.of()).code()).isEqualTo("already_exists");
+            assertThat(server.post(undelete, Map.of("name", "old")).text("id")).isEqualTo(id);
+
+            assertThat(server.get("/v1/graphs/old/commits").json().get("commits")).hasToString(log);
+            assertThat(
+                            server.ask(
+                                            secret,
+                                            "POST",
+                                            "/v1/graphs/old/query",
+                                            Map.of("cypher", "RETURN 1"))
+                                    .text("commit"))
+                    .isEqualTo(released);
+            assertThat(
+                            server.post(
+                                            "/v1/graphs/old/query",
+                                            Map.of(
+                                                    "cypher",
+                                                    "CREATE (:Town {code: 'C'})",
+                                                    "at",
+                                                    "try"))
+                                    .status())
+                    .isEqualTo(200);
+            assertThat(server.get("/v1/deleted-graphs").json().get("graphs")).hasSize(1);
+        }
+    }
+
+    @Test
+    void historyAndDeletedGraphsCountAgainstTheQuotaUntilTheyArePurged() throws IOException {
+        var quotas = new Quotas(Quotas.DEFAULT.tenant(), Quotas.DEFAULT.token(), 20_000);
+        try (var server = new LiveServer(folder, Limits.DEFAULT, quotas)) {
+            server.towns("kept");
+            server.towns("large");
+            var random = new Random(1);
+            List<String> codes = random.longs(2_000).mapToObj(Long::toHexString).toList();
+            server.post(
+                    "/v1/graphs/large/query",
+                    Map.of(
+                            "cypher",
+                            "UNWIND $codes AS c CREATE (:Town {code: c})",
+                            "parameters",
+                            Map.of("codes", codes)));
+            server.ended(server.post("/v1/graphs/large/compact", null).text("id"));
+            server.delete("/v1/graphs/large");
+
+            awaitWrite(server, "limit_exceeded");
+            server.ended(server.delete("/v1/graphs/large?purge=true").text("id"));
+            awaitWrite(server, "");
+        }
+    }
+
+    /** The size of a tenant is measured once a second. */
+    private static void awaitWrite(LiveServer server, String code) {
+        var unchanged = Map.of("cypher", "MERGE (:Town {code: 'A'})");
+        while (!server.post("/v1/graphs/kept/query", unchanged).code().equals(code)) {
+            Thread.onSpinWait();
+        }
     }
 
     /** The folder of a graph on the volume. */

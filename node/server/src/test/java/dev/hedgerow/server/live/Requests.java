@@ -56,6 +56,10 @@ final class Requests {
         bodies.put("POST /v1/schema/plan", Map.of("graphs", "*", "schema", more));
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
+        bodies.put(graph + "/compact", "");
+        bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
+        bodies.put(graph + "/undelete", Map.of());
+        bodies.put("PUT /v1/graphs/{graph}/retention", Map.of("days", 9));
         bodies.put(graph + "/lock", Map.of("holder", "test"));
         bodies.put(graph + "/release", Map.of("action", "promote", "branch", "agent/one"));
         bodies.put("POST /v1/backup", Map.of("folder", "/nowhere/to/be/written"));

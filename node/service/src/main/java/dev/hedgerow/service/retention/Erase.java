@@ -13,11 +13,12 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.review.ReviewEraser;
 import dev.hedgerow.service.review.ReviewStore;
+import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +38,18 @@ public final class Erase implements OperationType<Erase.Request> {
     /** One erasure runs at a time, so that a member that is down keeps only one worker busy. */
     public static final Target ERASURES = Target.exclusive("erasure", "store");
 
-    private final ServiceDependencies parts;
+    private final Store store;
+    private final Graphs graphs;
+    private final Operations operations;
+    private final Queries queries;
     private final Copies copies;
 
-    public Erase(ServiceDependencies parts) {
-        this.parts = parts;
-        copies = new Copies(parts.store(), parts.graphs());
+    public Erase(Store store, Graphs graphs, Operations operations, Queries queries) {
+        this.store = store;
+        this.graphs = graphs;
+        this.operations = operations;
+        this.queries = queries;
+        copies = new Copies(store, graphs);
     }
 
     /**
@@ -99,11 +106,11 @@ public final class Erase implements OperationType<Erase.Request> {
     @Override
     public void run(Request request, Steps steps) {
         var graph = new GraphId(request.graph());
-        CatalogEntry entry = parts.graphs().lastEntry(graph);
+        CatalogEntry entry = graphs.lastEntry(graph);
         var removed = new TreeMap<String, Long>();
         var remaining = new ArrayList<Copy>();
         boolean isWhole = request.erasure().isEmpty();
-        Erasure erasure = parts.graphs().erasure(graph, request.erasure());
+        Erasure erasure = graphs.erasure(graph, request.erasure());
         String actor = steps.origin().actor();
         if (!isWhole) {
             Supplier<List<String>> rows =
@@ -123,7 +130,7 @@ public final class Erase implements OperationType<Erase.Request> {
                         "reviews",
                         Long.class,
                         () -> {
-                            var reviews = new ReviewEraser(parts.store(), graph, settle(steps));
+                            var reviews = new ReviewEraser(store, graph, settle(steps));
                             return isWhole ? reviews.eraseAll() : reviews.erase(erasure.mentions());
                         }));
         removed.put(
@@ -134,10 +141,8 @@ public final class Erase implements OperationType<Erase.Request> {
                         Long.class,
                         () ->
                                 (long)
-                                        parts.operations()
-                                                .erase(
-                                                        each -> quotesRows(each, entry),
-                                                        settle(steps))));
+                                        operations.erase(
+                                                each -> quotesRows(each, entry), settle(steps))));
         if (!isWhole) {
             CommitTimestamp upTo = settle(steps);
             removed.putAll(
@@ -180,7 +185,7 @@ public final class Erase implements OperationType<Erase.Request> {
     }
 
     private CommitTimestamp settle(Steps steps) {
-        return parts.store().versions().settle(waiting(steps));
+        return store.versions().settle(waiting(steps));
     }
 
     /** Shows what a step waits for, and stops it when the operation must stop. */
@@ -213,13 +218,12 @@ public final class Erase implements OperationType<Erase.Request> {
         var members = new ArrayList<String>();
         Runnable files =
                 () ->
-                        parts.store()
-                                .versions()
+                        store.versions()
                                 .purge(ranges, waiting(steps))
                                 .forEach(member -> members.add(member.value()));
         if (isWhole) {
-            parts.queries().drop(graph);
-            parts.graphs().removeRows(graph, _ -> files.run());
+            queries.drop(graph);
+            graphs.removeRows(graph, _ -> files.run());
         } else {
             files.run();
         }

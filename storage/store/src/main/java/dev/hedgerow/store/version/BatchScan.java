@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchScan implements EntryBatches {
     /** The number of older versions that are skipped one by one. After that, a seek is cheaper. */
-    private static final int STEPS_BEFORE_SEEK = 4;
+    private static final int STEPS_BEFORE_SEEK = 2;
 
     private static final byte[] NOTHING = {};
 
@@ -105,7 +105,7 @@ final class BatchScan implements EntryBatches {
 
     /** Skips versions of a key whose visible version is known. */
     private void skip(int begin, int to) {
-        if (++steps > STEPS_BEFORE_SEEK) {
+        if (++steps >= STEPS_BEFORE_SEEK) {
             at.seek(StorageFormat.afterVersions(Arrays.copyOfRange(entryBatch.bytes(), begin, to)));
         } else {
             at.next();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VersionedReader implements Reader, AutoCloseable {
     /** The number of older versions that are skipped one by one. After that, a seek is cheaper. */
-    private static final int STEPS_BEFORE_SEEK = 4;
+    private static final int STEPS_BEFORE_SEEK = 2;
 
     /**
      * The cost of a step in the {@link Source#allowance}, in bytes. It takes as long as copying

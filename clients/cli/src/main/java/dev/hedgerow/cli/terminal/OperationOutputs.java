@@ -1,0 +1,63 @@
+package dev.hedgerow.cli.terminal;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.cli.session.JsonOutput;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Prints the results of erasures and compactions. */
+public final class OperationOutputs {
+    private OperationOutputs() {}
+
+    /** Prints nothing for other operations. */
+    public static void print(Terminal terminal, Operation operation) {
+        JsonNode output =
+                operation.output() == null
+                        ? null
+                        : JsonOutput.MAPPER.valueToTree(operation.output());
+        if (output != null && operation.kind().equals("erase")) {
+            printErasure(terminal, output);
+        } else if (output != null && operation.kind().equals("compact-graph")) {
+            terminal.out()
+                    .printf(
+                            "About %s on disk, before %s%n",
+                            TextFormat.bytes(output.path("bytesAfter").asLong()),
+                            TextFormat.bytes(output.path("bytesBefore").asLong()));
+            output.path("skipped")
+                    .forEach(member ->
+                            terminal.out()
+                                    .printf(
+                                            "%s did not answer; it frees the space later%n",
+                                            TextFormat.plain(member.asString())));
+        }
+    }
+
+    private static void printErasure(Terminal terminal, JsonNode report) {
+        Table table =
+                Table.of(
+                        "ERASED",
+                        "%s, in %s"
+                                .formatted(
+                                        report.path("erased").asString(),
+                                        report.path("graph").asString()));
+        report.path("removed")
+                .forEachEntry((what, count) -> table.row(what, TextFormat.count(count.asLong())));
+        String members =
+                report.path("members")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .collect(Collectors.joining(", "));
+        table.row("files of", members.isEmpty() ? "this server" : members);
+        table.print(terminal);
+        terminal.out().println("Copies can remain in:");
+        report.path("remaining")
+                .forEach(copy ->
+                        terminal.out()
+                                .println(
+                                        TextFormat.plain(
+                                                "  %s: %s"
+                                                        .formatted(
+                                                                copy.path("kind").asString(),
+                                                                copy.path("detail").asString()))));
+    }
+}

@@ -1,0 +1,36 @@
+"""Retention, deleted graphs and erasure."""
+
+from __future__ import annotations
+
+import hedgerow
+
+COUNT = "MATCH (c:Customer {id_: 'gone'}) RETURN count(*)"
+
+
+def test_retention_is_unlimited_until_it_is_set(shop: hedgerow.Graph) -> None:
+    assert shop.storage().retention_days is None
+    assert shop.retain(30).retention_days == 30
+    assert shop.compact().wait().output["skipped"] == []
+    assert shop.retain(None).state_bytes > 0
+    assert all(commit.readable for commit in shop.commits())
+
+
+def test_erased_node_is_in_no_commit(shop: hedgerow.Graph) -> None:
+    commit = shop.load({"Customer": [{"id_": "gone"}]}).commit
+
+    report = shop.erase("Customer", "gone").wait().output
+
+    assert report["removed"]["row versions"] == 1
+    assert shop.query(COUNT, at=commit).scalar() == 0
+
+
+def test_deleted_graph_comes_back_until_it_is_purged(
+    db: hedgerow.Client, shop: hedgerow.Graph
+) -> None:
+    id = shop.info().id
+    shop.delete()
+    assert id in [each.id for each in db.deleted_graphs()]
+
+    db.undelete_graph(id).delete(purge=True).wait()
+
+    assert id not in [each.id for each in db.deleted_graphs()]

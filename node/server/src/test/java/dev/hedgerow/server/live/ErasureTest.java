@@ -1,0 +1,241 @@
+package dev.hedgerow.server.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Erased data is in no answer and in no file of any node. */
+@Timeout(300)
+final class ErasureTest {
+    private static final String KEY = "kQ7x2-marker-key";
+    private static final String VALUE = "vZ3p9-marker-value";
+    private static final String GRAPH = "/v1/graphs/shop";
+    private static final String SCHEMA =
+            """
+            node Customer { id: String @key  mail: String? @unique  note: String? @index }
+            edge Knows: Customer -> Customer { why: String? }
+            """;
+
+    @TempDir Path folder;
+
+    private static Answer ok(Answer answer) {
+        assertThat(answer.status()).as(answer.body()).isLessThan(300);
+        return answer;
+    }
+
+    private static Answer query(LiveServer server, String at, String cypher) {
+        return ok(server.post(GRAPH + "/query", Map.of("cypher", cypher, "at", at)));
+    }
+
+    /** Puts the markers into rows, indexes, messages, branches and a review. Returns a commit. */
+    private static String fill(LiveServer server) {
+        ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", SCHEMA)));
+        query(server, "main", "CREATE (:Customer {id: 'ann'})-[:Knows]->(:Customer {id: 'bob'})");
+        String commit =
+                query(
+                                server,
+                                "main",
+                                "MATCH (a {id: 'ann'}) CREATE (a)-[:Knows]->(:Customer {id: '%s', mail: '%s'})"
+                                        .formatted(KEY, VALUE))
+                        .text("commit");
+        ok(server.post(GRAPH + "/tags", Map.of("name", "v1")));
+        for (String branch : List.of("dropped", "open")) {
+            ok(server.post(GRAPH + "/branches", Map.of("name", branch)));
+            query(
+                    server,
+                    branch,
+                    "MATCH (c {id: '%s'}) SET c.mail = '%s'".formatted(KEY, VALUE + branch));
+        }
+        ok(server.delete(GRAPH + "/branches/dropped"));
+        query(
+                server,
+                "main",
+                "MATCH (c {id: '%s'}) SET c.mail = '%s'".formatted(KEY, VALUE + "main"));
+        String review =
+                ok(server.post(GRAPH + "/reviews", Map.of("from", "open", "title", "About " + KEY)))
+                        .text("id");
+        JsonNode conflict =
+                ok(server.post(GRAPH + "/merge/preview", Map.of("from", "open")))
+                        .json()
+                        .at("/conflicts/0");
+        var decision =
+                Map.of(
+                        "conflict",
+                        conflict.get("id").asString(),
+                        "take",
+                        "value",
+                        "value",
+                        VALUE + "decided");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        GRAPH + "/reviews/" + review + "/resolutions",
+                        Map.of("resolutions", List.of(decision))));
+        server.ended(ok(server.post(GRAPH + "/compact", null)).text("id"));
+        ok(server.post(GRAPH + "/release", Map.of("action", "promote")));
+        return commit;
+    }
+
+    private static String erase(LiveServer server) {
+        return ok(server.post(GRAPH + "/erase", Map.of("type", "Customer", "key", List.of(KEY))))
+                .text("id");
+    }
+
+    private static JsonNode report(LiveServer server, String operation) {
+        JsonNode ended = server.ended(operation);
+        assertThat(ended.get("state").asString()).as(ended.toString()).isEqualTo("succeeded");
+        return ended.get("output");
+    }
+
+    private static List<Path> files(LiveServer server, String marker) {
+        return FileSearch.filesWith(server.data(), marker);
+    }
+
+    private static String everything(LiveServer server, String at) {
+        return query(
+                        server,
+                        at,
+                        "MATCH (c) OPTIONAL MATCH (c)-[k]->(d) RETURN c.id, c.mail, d.id ORDER BY c.id, d.id")
+                .json()
+                .get("rows")
+                .toString();
+    }
+
+    private static void assertErased(LiveServer server, String commit) {
+        for (String at : List.of("main", "open", "v1", commit)) {
+            assertThat(everything(server, at))
+                    .as(at)
+                    .isEqualTo("[[\"ann\",null,\"bob\"],[\"bob\",null,null]]");
+        }
+        assertThat(files(server, KEY)).isEmpty();
+        assertThat(files(server, VALUE)).isEmpty();
+    }
+
+    @Test
+    void nodeIsErasedFromAllFilesAndTheReportNamesTheBackup() throws IOException {
+        String commit;
+        try (var server = new LiveServer(folder)) {
+            commit = fill(server);
+            assertThat(everything(server, commit)).contains(KEY);
+            assertThat(files(server, VALUE)).isNotEmpty();
+            ok(server.post("/v1/backup", Map.of("folder", folder.resolve("backup").toString())));
+
+            JsonNode report = report(server, erase(server));
+
+            assertErased(server, commit);
+            assertThat(report.at("/removed/row versions").asInt()).isEqualTo(5);
+            assertThat(report.at("/remaining/0/detail").asString())
+                    .startsWith(folder.resolve("backup").toString());
+            assertThat(server.get(GRAPH + "/commits").json().at("/commits/0/message").asString())
+                    .isEqualTo("erased a node of Customer from all history");
+            ok(server.post(GRAPH + "/release", Map.of("action", "promote", "commit", commit)));
+        }
+        try (var server = new LiveServer(folder)) {
+            assertErased(server, commit);
+        }
+    }
+
+    @Test
+    void purgedGraphIsInNoFileAlsoIfItWasDeletedBefore() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            fill(server);
+            server.towns("kept");
+            ok(server.delete(GRAPH));
+            assertThat(files(server, KEY)).isNotEmpty();
+
+            report(server, ok(server.delete(GRAPH + "?purge=true")).text("id"));
+
+            assertThat(files(server, KEY)).isEmpty();
+            assertThat(files(server, VALUE)).isEmpty();
+            assertThat(server.post(GRAPH + "/undelete", Map.of()).code())
+                    .isEqualTo("graph_not_found");
+            assertThat(server.get("/v1/graphs/kept").json().at("/counts/Town").asInt())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void erasureThatTheSchemaForbidsFailsAndItsErrorIsErasedLater() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            ok(
+                    server.post(
+                            "/v1/graphs",
+                            Map.of(
+                                    "name",
+                                    "shop",
+                                    "schema",
+                                    SCHEMA
+                                            + "node Order { id: I64 @key }\nedge By: Order -> Customer @card(1..1)")));
+            query(
+                    server,
+                    "main",
+                    "CREATE (:Order {id: 1})-[:By]->(:Customer {id: '%s'})".formatted(KEY));
+
+            assertThat(server.ended(erase(server)).at("/failure/code").asString())
+                    .isEqualTo("rows_invalid");
+            query(server, "main", "MATCH (o:Order) DETACH DELETE o");
+
+            assertThat(report(server, erase(server)).at("/removed/operation records").asInt())
+                    .isOne();
+            assertThat(files(server, KEY)).isEmpty();
+        }
+    }
+
+    @SystemTier
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void memberThatIsDownKeepsTheErasureOpenUntilItsFilesAreClean(boolean inOwnGroup)
+            throws IOException {
+        try (var one = LiveServer.inCluster(folder.resolve("1"));
+                var two = LiveServer.joining(folder.resolve("2"), one)) {
+            String commit;
+            try (var three = LiveServer.joining(folder.resolve("3"), one)) {
+                commit = fill(two);
+                if (inOwnGroup) {
+                    ok(one.post("/v1/ranges/move", Map.of("graph", "shop", "group", 1)));
+                    query(
+                            one,
+                            "open",
+                            "MATCH (c {id: '%s'}) SET c.note = '%s'".formatted(KEY, VALUE));
+                }
+                assertThat(everything(three, commit)).contains(KEY);
+                assertThat(files(three, KEY)).anyMatch(file -> file.toString().contains("log_"));
+            }
+            String erasure = erase(two);
+            while (!one.get("/v1/operations/" + erasure)
+                    .json()
+                    .at("/progress/unit")
+                    .asString("")
+                    .contains("waiting for in_")) {
+                Thread.onSpinWait();
+            }
+            assertThat(one.post("/v1/operations/" + erasure + "/cancel", null).code())
+                    .isEqualTo("wrong_state");
+            assertThat(one.delete(GRAPH).code()).isEqualTo("locked");
+
+            try (var three = new LiveServer(folder.resolve("3"))) {
+                assertThat(report(one, erasure).get("members")).hasSize(3);
+                List.of(one, two, three).forEach(server -> assertErased(server, commit));
+            }
+            // the logs begin later now: a member restarts, and a new one gets the history
+            try (var three = new LiveServer(folder.resolve("3"));
+                    var four = LiveServer.joining(folder.resolve("4"), one)) {
+                assertErased(three, commit);
+                assertErased(four, commit);
+            }
+        }
+    }
+}

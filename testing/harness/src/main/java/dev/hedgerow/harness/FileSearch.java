@@ -1,0 +1,114 @@
+package dev.hedgerow.harness;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Searches all files of a directory for a text, also inside of the LZ4 blocks of RocksDB's tables.
+ * It tries to decompress at every offset, so it also finds tombstones and obsolete files, which
+ * RocksDB's own readers would skip. For small directories.
+ */
+public final class FileSearch {
+    private static final int BLOCK_MAX = 2 << 20;
+
+    /** RocksDB's code for LZ4, which follows each such block. */
+    private static final byte LZ4 = 4;
+
+    private final byte[] file;
+    private final byte[] block = new byte[BLOCK_MAX];
+    private int at;
+
+    private FileSearch(byte[] file) {
+        this.file = file;
+    }
+
+    /** The files below the directory that contain the text, which must be ASCII. */
+    public static List<Path> filesWith(Path directory, String text) {
+        var found = new ArrayList<Path>();
+        File[] children = directory.toFile().listFiles();
+        for (File child : children == null ? new File[0] : children) {
+            if (child.isDirectory()) {
+                found.addAll(filesWith(child.toPath(), text));
+            } else if (contains(child.toPath(), text)) {
+                found.add(child.toPath());
+            }
+        }
+        return found;
+    }
+
+    private static boolean contains(Path path, String text) {
+        try {
+            byte[] bytes = Files.readAllBytes(path);
+            return new String(bytes, StandardCharsets.ISO_8859_1).contains(text)
+                    || (path.toString().endsWith(".sst") && new FileSearch(bytes).isInBlock(text));
+        } catch (NoSuchFileException _) {
+            // a running node has deleted it
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isInBlock(String text) {
+        for (int start = 0; start < file.length; start++) {
+            at = start;
+            int size = decompress();
+            if (size > 0
+                    && new String(block, 0, size, StandardCharsets.ISO_8859_1).contains(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Reads a varint with the size, then LZ4's block format. Returns 0 if there is no block. */
+    private int decompress() {
+        int size = 0;
+        for (int shift = 0, part = 0x80; part >= 0x80 && shift < 28; shift += 7) {
+            part = next();
+            size |= (part & 0x7f) << shift;
+        }
+        int done = 0;
+        while (size <= BLOCK_MAX && at < file.length) {
+            int token = next();
+            int literals = length(token >> 4);
+            if (literals > Math.min(size - done, file.length - at)) {
+                return 0;
+            }
+            System.arraycopy(file, at, block, done, literals);
+            at += literals;
+            done += literals;
+            if (done == size) {
+                return next() == LZ4 ? size : 0;
+            }
+            int offset = next() | next() << 8;
+            int end = done + 4 + length(token & 15);
+            if (offset == 0 || offset > done || end > size) {
+                return 0;
+            }
+            for (; done < end; done++) {
+                block[done] = block[done - offset];
+            }
+        }
+        return 0;
+    }
+
+    private int length(int nibble) {
+        int length = nibble;
+        for (int more = nibble == 15 ? 255 : 0; more == 255; length += more) {
+            more = next();
+        }
+        return length;
+    }
+
+    private int next() {
+        return at < file.length ? file[at++] & 0xff : 0;
+    }
+}
