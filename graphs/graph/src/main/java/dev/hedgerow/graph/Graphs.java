@@ -1,15 +1,18 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.archive.DumpWriter;
+import dev.hedgerow.graph.archive.StagedDump;
+import dev.hedgerow.graph.archive.StagedFork;
+import dev.hedgerow.graph.archive.StagedGraph;
+import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.RangeCleaner;
-import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -32,6 +35,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -82,45 +88,100 @@ public final class Graphs {
     }
 
     private GraphId create(Transaction tx, CreateGraph request, Schema schema) {
-        var nameKey = GraphKeys.name(request.tenant(), request.name());
-        if (tx.get(nameKey).isPresent()) {
-            throw HedgerowException.of(
-                    Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
-                            .formatted(request.tenant(), request.name()));
-        }
-        count(tx, request.tenant(), request.actor(), 1);
         GraphId id = ids.graph();
-        Store.Scope.create(tx, GraphKeys.all(id));
-        tx.put(nameKey, Tuple.of(id.value()));
-        tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                GraphKeys.graph(id),
-                Tuple.of(
-                        request.tenant(),
-                        request.name(),
-                        request.actor(),
-                        Tuple.COMMIT_STAMP,
-                        null));
-        SchemaVersions.write(tx, id, schema);
-        var main =
-                new BranchRecord(
-                        Branch.MAIN,
-                        BranchRecord.MAIN,
-                        schema.version(),
-                        request.actor(),
-                        CommitTimestamp.ZERO,
-                        List.of(),
-                        Branch.Rules.NONE);
-        tx.putVersionstamped(
-                GraphKeys.GRAPH, GraphKeys.branchTuple(id, Branch.MAIN), main.value(true));
+        register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
+        Branches.createMain(tx, id, schema, request.actor());
         var head =
                 new CommitCodec.Head(
                         request.actor(), "create graph", Optional.empty(), schema.version());
-        var space = new BranchKeys(id, BranchRecord.MAIN);
-        new RowMapper(schema).all().forEach(type -> IndexBackfill.begin(tx, space, type));
-        CommitCodec.write(tx, space, head, Counts.NONE, List.of());
+        CommitCodec.write(tx, new BranchKeys(id, BranchRecord.MAIN), head, Counts.NONE, List.of());
         return id;
+    }
+
+    /**
+     * @param created the first commit of main; empty for that of the transaction
+     */
+    private void register(
+            Transaction tx,
+            GraphId id,
+            String tenant,
+            String name,
+            String actor,
+            Optional<CommitTimestamp> created) {
+        requireFree(tx, tenant, name);
+        count(tx, tenant, actor, 1);
+        tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
+        if (created.isPresent()) {
+            tx.put(graphKey(id), Tuple.of(tenant, name, actor, created.get(), null));
+        } else {
+            tx.putVersionstamped(
+                    GraphKeys.GRAPH,
+                    GraphKeys.graph(id),
+                    Tuple.of(tenant, name, actor, Tuple.COMMIT_STAMP, null));
+        }
+    }
+
+    /** Fails unless a new graph can have the name: INVALID_REQUEST, ALREADY_EXISTS. */
+    public void requireFree(Reader reader, String tenant, String name) {
+        if (reader.get(GraphKeys.name(tenant, BranchName.checked("graph", name))).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "The tenant %s has a graph '%s' already: choose another name"
+                            .formatted(tenant, name));
+        }
+    }
+
+    /**
+     * Rows of another layer that belong to a graph, and to its dump.
+     *
+     * @param prefix of their keys, and of the names of their protections; it contains the id
+     * @param check throws for an invalid row
+     */
+    public record Attachment(String name, Function<GraphId, Key> prefix, Consumer<Entry> check) {}
+
+    /**
+     * The rows of a new graph before {@link #publish}. Closing deletes them unless they were
+     * published.
+     */
+    public interface Staged extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Writes a graph with its branches, tags and retained history as lines of JSON, without their
+     * line ends.
+     */
+    public void dump(Graph graph, List<Attachment> attachments, Consumer<byte[]> lines) {
+        DumpWriter.write(context(graph.id()), graph.entry().name(), attachments, lines);
+    }
+
+    /**
+     * Reads a {@link #dump} as a graph with a new id and the same commit ids.
+     *
+     * @throws HedgerowException INVALID_REQUEST with the position, if it is damaged, cut, or from
+     *     the future
+     */
+    public Staged stageDump(InputStream dump, List<Attachment> attachments) {
+        return StagedDump.of(context(ids.graph()), dump, attachments);
+    }
+
+    /** Copies the schema and the rows of a view as the first commit of a new graph. */
+    public Staged stageFork(Graph source, ViewAddress at, MergeRequest.Progress progress) {
+        return StagedFork.of(
+                context(ids.graph()), context(source.id()), source.entry().name(), at, progress);
+    }
+
+    /** Makes staged rows a graph of the catalog; fails like {@link #requireFree}. */
+    public GraphId publish(
+            Transaction tx, Staged staged, String tenant, String name, String actor) {
+        var graph = (StagedGraph) staged;
+        register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor));
+        return graph.id();
+    }
+
+    private GraphContext context(GraphId id) {
+        return new GraphContext(id, store, environment, schemas, loads);
     }
 
     /**
@@ -133,7 +194,7 @@ public final class Graphs {
     }
 
     private Graph open(GraphId id, CatalogEntry entry) {
-        return new Graph(new GraphContext(id, store, environment, schemas, loads), entry);
+        return new Graph(context(id), entry);
     }
 
     /** The catalog entry of the graph; fails like {@link #open}. */
@@ -220,7 +281,7 @@ public final class Graphs {
         return StreamSupport.stream(reader.stream(GraphKeys.names(tenant)).spliterator(), false);
     }
 
-    private void count(Transaction tx, String tenant, String actor, long delta) {
+    void count(Transaction tx, String tenant, String actor, long delta) {
         counter(tenant).add(tx, delta);
         counter(tenant, actor).add(tx, delta);
     }
@@ -255,141 +316,13 @@ public final class Graphs {
         return takeName(tx, entry, name);
     }
 
-    private static CatalogEntry takeName(Transaction tx, CatalogEntry entry, String name) {
-        if (tx.get(GraphKeys.name(entry.tenant(), name)).isPresent()) {
-            throw HedgerowException.of(
-                    Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
-                            .formatted(entry.tenant(), name));
-        }
-        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
+    CatalogEntry takeName(Transaction tx, CatalogEntry entry, String name) {
+requireFree(tx, entry.tenant(), name);
+tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
         var named =
                 new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
         tx.put(graphKey(entry.id()), encode(named, Optional.empty()));
         return named;
-    }
-
-    /**
-     * Deletes the graph. Its name is free at once, and its id is never used again. It keeps its
-     * rows and protections until {@link #abandon}.
-     */
-    public void delete(Transaction tx, GraphId id) {
-        CatalogEntry entry = entry(tx, id);
-        count(tx, entry.tenant(), entry.actor(), -1);
-        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
-        tx.put(graphKey(id), encode(entry, Optional.of(tx.stamp())));
-        tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
-        // every write reads the row of its branch, so no write can follow the deletion
-        move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
-    }
-
-    private static void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
-        for (Entry branch : tx.stream(branches)) {
-            tx.put(to.apply(branch.key().tuple().string(2)), branch.value());
-            tx.delete(branch.key());
-        }
-    }
-
-    /** A deleted graph that can be undeleted. */
-    public record DeletedGraph(CatalogEntry entry, Instant deleted) {}
-
-    /** The deleted graphs of a tenant, or of all, oldest graph first. */
-    public Stream<DeletedGraph> deleted(Reader reader, Optional<String> tenant) {
-        return StreamSupport.stream(reader.stream(GraphKeys.deleted(tenant)).spliterator(), false)
-                .map(mark -> deleted(reader, mark));
-    }
-
-    /** The number of deleted graphs of all tenants. */
-    public long deletedCount() {
-        try (var now = store.snapshot()) {
-            return deleted(now, Optional.empty()).count();
-        }
-    }
-
-    /** Empty unless the graph can be undeleted. */
-    public Optional<DeletedGraph> deleted(Reader reader, CatalogEntry graph) {
-        return reader.get(GraphKeys.deleted(graph.tenant(), graph.id()))
-                .map(mark -> deleted(reader, mark));
-    }
-
-    private static DeletedGraph deleted(Reader reader, Entry mark) {
-        var id = new GraphId(mark.key().tuple().string(2));
-        return new DeletedGraph(
-                decode(id, reader.get(graphKey(id)).orElseThrow().tuple()),
-                Instant.ofEpochMilli(mark.tuple().number(0)));
-    }
-
-    /**
-     * Brings a deleted graph back, with its id, branches and history.
-     *
-     * @throws HedgerowException ALREADY_EXISTS if another graph has the name; GRAPH_NOT_FOUND
-     */
-    public void undelete(Transaction tx, CatalogEntry deleted, String name) {
-        GraphId id = deleted.id();
-        BranchName.checked("graph", name);
-        unmark(tx, deleted);
-        takeName(tx, deleted, name);
-        count(tx, deleted.tenant(), deleted.actor(), 1);
-        move(tx, GraphKeys.hiddenBranches(id), branch -> GraphKeys.branch(id, branch));
-    }
-
-    private static void unmark(Transaction tx, CatalogEntry deleted) {
-        Key mark = GraphKeys.deleted(deleted.tenant(), deleted.id());
-        if (tx.get(mark).isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.GRAPH_NOT_FOUND,
-                    "There is no deleted graph %s".formatted(deleted.id()));
-        }
-        tx.delete(mark);
-    }
-
-    /** Gives a deleted graph up permanently. The caller then calls {@link #removeRows}. */
-    public void abandon(Transaction tx, CatalogEntry deleted) {
-        unmark(tx, deleted);
-        tx.unprotect(GraphKeys.all(deleted.id()));
-    }
-
-    /** Deletes a graph permanently, in several transactions. Its files stay. */
-    public void delete(GraphId id) {
-        store.transact(tx -> {
-            CatalogEntry entry = entry(tx, id);
-            delete(tx, id);
-            abandon(tx, entry);
-            return id;
-        });
-        removeRows(id, _ -> {});
-    }
-
-    /**
-     * Deletes the rows of an abandoned graph. Can be repeated.
-     *
-     * @param unreadable called with the keys of the graph when none of their versions is readable
-     */
-    public void removeRows(GraphId id, Consumer<KeyRange> unreadable) {
-        KeyRange keys = GraphKeys.all(id);
-        try (var now = store.snapshot()) {
-            if (now.get(graphKey(id))
-                    .map(Entry::tuple)
-                    .filter(row ->
-                            !row.isNull(4)
-                                    && now.get(GraphKeys.deleted(row.string(0), id)).isEmpty())
-                    .isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "The graph %s is not deleted permanently".formatted(id));
-            }
-        }
-        RangeCleaner.all(store, keys);
-        changeScope(keys, Store.Scope::dropHistory);
-        unreadable.accept(keys);
-        changeScope(keys, Store.Scope::remove);
-    }
-
-    private void changeScope(KeyRange keys, BiConsumer<Store.Scope, Transaction> change) {
-        store.transact(tx -> {
-            Store.Scope.find(tx, keys).ifPresent(scope -> change.accept(scope, tx));
-            return keys;
-        });
     }
 
     /** The keys of a graph, also of a deleted one. */
@@ -411,16 +344,16 @@ public final class Graphs {
         return new Erasure(new GraphContext(graph, store, environment, schemas, loads), id);
     }
 
-    private static Key graphKey(GraphId id) {
+    static Key graphKey(GraphId id) {
         return Key.of(GraphKeys.GRAPH, GraphKeys.graph(id));
     }
 
-    private static Tuple encode(CatalogEntry entry, Optional<CommitTimestamp> deleted) {
+    static Tuple encode(CatalogEntry entry, Optional<CommitTimestamp> deleted) {
         return Tuple.of(
                 entry.tenant(), entry.name(), entry.actor(), entry.created(), deleted.orElse(null));
     }
 
-    private static CatalogEntry decode(GraphId id, Tuple row) {
+    static CatalogEntry decode(GraphId id, Tuple row) {
         return new CatalogEntry(id, row.string(0), row.string(1), row.stamp(3), row.string(2));
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import java.nio.file.Path;
@@ -104,4 +105,20 @@ public record LoadRequest(
             return in(Path.of(System.getProperty("java.io.tmpdir")));
         }
     }
+
+
+
+/**
+ * The effect that a load or restore would have now.
+ *
+ * @param head the newest commit of the branch
+ * @param counts what it would change
+ * @param changes the first {@link MergePreview#CHANGES_MAX} changes
+ */
+public record Preview(CommitTimestamp head, Counts counts, List<Change> changes) {
+    public Preview {
+        changes = List.copyOf(changes);
+    }
+}
+
 }

@@ -173,7 +173,7 @@ class LoadModesTest {
                     LoadRequest.of("main", List.of(people("name\nann\ncid\n")), "ann")
                             .mode(LoadRequest.Mode.SYNC);
 
-            LoadPreview preview = test.graph.previewLoad(request);
+            LoadRequest.Preview preview = test.graph.previewLoad(request);
             assertThat(test.graph.head("main")).isEqualTo(head);
             var again =
                     LoadRequest.of("main", List.of(people("name\nann\ncid\n")), "ann")

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.Commit.Difference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -5,11 +5,15 @@ import dev.hedgerow.fleet.Owner;
 import dev.hedgerow.fleet.PlacementState;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -26,38 +30,45 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
-import dev.hedgerow.service.retention.DeletedGraphs;
+import dev.hedgerow.service.retention.GraphDeletion;
+import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
+import java.io.InputStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Creates, lists, renames and deletes graphs. */
 public final class GraphUseCases {
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
-    private final DeletedGraphs deletedGraphs;
-    private final Quotas quotas;
+    private final GraphDeletion deletion;
+    private final GraphQuota quota;
     private final RankedGraphs ranking;
 
     GraphUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            DeletedGraphs deletedGraphs,
+            GraphDeletion deletion,
             Quotas quotas) {
-        this.quotas = quotas;
+        this.quota = new GraphQuota(serviceDependencies.graphs(), quotas);
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
-        this.deletedGraphs = deletedGraphs;
+        this.deletion = deletion;
         this.ranking =
                 new RankedGraphs(
                         serviceDependencies.graphs(),
@@ -88,23 +99,144 @@ public final class GraphUseCases {
     public Summary create(
             Principal principal, String name, String schema, String source, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
-        authorizer.checkStorage(principal);
+        
         var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
-        var owner = new Owner(principal.tenant(), principal.actor());
-        IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
+        return summary(
+                create(
                         principal,
                         key,
                         "create graph %s\n%s".formatted(name, schema),
+                        tx -> serviceDependencies.graphs().create(tx, request)));
+    }
+
+    /** Registers a graph within the quota, with its placement. */
+    private Graph create(
+            Principal principal,
+            Optional<String> key,
+            String act,
+            Function<Transaction, GraphId> register) {
+        authorizer.checkStorage(principal);
+var owner = new Owner(principal.tenant(), principal.actor());
+        var result =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        act,
                         tx -> {
-                            checkQuota(tx, principal.tenant(), principal.actor());
-                            GraphId id = serviceDependencies.graphs().create(tx, request);
-                            var place = AllocateRequest.of(owner, id, Tier.STANDARD);
-                            var _ = serviceDependencies.fleet().allocate(tx, place);
+                            quota.check(tx, principal.tenant(), principal.actor());
+                            GraphId id = register.apply(tx);
+                            var _ =
+                                    serviceDependencies
+                                            .fleet()
+                                            .allocate(
+                                                    tx,
+                                                    AllocateRequest.of(owner, id, Tier.STANDARD));
                             activate(tx, id);
                             return id.value();
                         });
-        return summary(serviceDependencies.graphs().open(new GraphId(idempotentResult.text())));
+        return serviceDependencies.graphs().open(new GraphId(result.text()));
+    }
+
+    /**
+     * The same for staged rows. What would refuse them at the end is checked before they are
+     * written.
+     */
+    private Graph create(
+            Principal principal,
+            String name,
+            Optional<String> key,
+            String act, Optional<GraphId> forked, Supplier<Graphs.Staged> stage) {
+        Graphs graphs = serviceDependencies.graphs();
+        Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
+        if (earlier.isPresent()) {
+            return graphs.open(new GraphId(earlier.get()));
+        }
+        serviceDependencies
+                .store()
+                .transact(tx -> {
+                    authorizer.checkStorage(principal);
+graphs.requireFree(tx, principal.tenant(), name);
+                    quota.check(tx, principal.tenant(), principal.actor());
+                    return name;
+                });
+        try (Graphs.Staged staged = serviceDependencies.charged(principal, stage)) {
+            return create(
+                    principal,
+                    key,
+                    act,
+                    tx -> {
+        GraphId id = graphs.publish(tx, staged, principal.tenant(), name, principal.actor());
+        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
+        return id; });
+        }
+    }
+
+    /** A request to copy a view of a graph as a new graph. */
+    public record Fork(String graph, ViewAddress at, String name, Optional<String> key) {}
+
+    /**
+     * Creates an independent graph with the schema and the rows that readers of a view see.
+     *
+     * @param progress an exception from it ends the fork, and there is no new graph
+     */
+    public RowUseCases.NamedResult fork(
+            Principal principal, Fork fork, MergeRequest.Progress progress) {
+        authorizer.checkTenant(principal, AccessLevel.WRITE, "fork a graph");
+        Graph source = authorizer.graph(principal, AccessLevel.READ, "fork a graph", fork.graph());
+        Graph made =
+                create(
+                        principal,
+                        fork.name(),
+                        fork.key(),
+                        "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()), Optional.of(source.id()),
+                        () ->
+                                serviceDependencies
+                                        .queries()
+                                        .releases()
+                                        .read(
+                                                source,
+                                                fork.at(),
+                                                at ->
+                                                        serviceDependencies
+                                                                .graphs()
+                                                                .stageFork(source, at, progress)));
+        Commit first =
+                made.log(Branch.MAIN, Optional.of(made.entry().created().next()), 1).getFirst();
+        return new RowUseCases.NamedResult(
+                made.entry().name(),
+                Branch.MAIN,
+                new WriteOutcome.Committed(first.id(), first.counts(), false));
+    }
+
+    /** Authorizes a dump. The result writes it to a consumer of lines. */
+    public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
+        serviceDependencies.store().transact(tx -> {
+            Copies.recordDump(tx, open.id(), principal.actor());
+            return graph;
+        });
+        return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
+    }
+
+    /**
+     * Creates a graph from a dump. Its commits name any actors and times, so this needs the right
+     * to administer.
+     */
+    public Summary loadDump(
+            Principal principal, String name, InputStream dump, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "load a dump");
+        return summary(
+                create(
+                        principal,
+                        name,
+                        key,
+                        "load dump " + name, Optional.empty(),
+                        () -> serviceDependencies.graphs().stageDump(dump, attachments())));
+    }
+
+    private static List<Graphs.Attachment> attachments() {
+        return Stream.concat(ReviewStore.attachments().stream(), Releases.attachments().stream())
+                .toList();
     }
 
     /** Activates the placement at once, because the content of a graph is in the store. */
@@ -112,30 +244,6 @@ public final class GraphUseCases {
         for (PlacementState next : List.of(PlacementState.CREATING, PlacementState.ACTIVE)) {
             var _ = serviceDependencies.fleet().advance(tx, graph, next);
         }
-    }
-
-    private void checkQuota(Transaction tx, String tenant, String actor) {
-        checkQuota(
-                tx,
-                serviceDependencies.graphs().counter(tenant),
-                quotas.tenant().graphs(),
-                "The tenant %s has %%d graphs, which is its limit (tenant-graphs): delete some first"
-                        .formatted(tenant));
-        checkQuota(
-                tx,
-                serviceDependencies.graphs().counter(tenant, actor),
-                quotas.token().graphs(),
-                "%s has created %%d graphs, which is the limit (token-graphs): delete some first"
-                        .formatted(actor));
-    }
-
-    /** The commit checks the limit again, so that concurrent requests cannot exceed it. */
-    private static void checkQuota(Transaction tx, RowCounter graphs, int limit, String message) {
-        long count = graphs.read(tx.snapshot());
-        if (count >= limit) {
-            throw HedgerowException.of(Failure.LIMIT_EXCEEDED, message.formatted(count));
-        }
-        graphs.add(tx, 0, limit);
     }
 
     /**
@@ -281,24 +389,29 @@ public final class GraphUseCases {
      * for seven days. The new operation frees its memory.
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
-        authorizer.check(principal, AccessLevel.ADMINISTER, "delete a graph");
-        IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "delete graph " + graph,
-                        tx -> {
-                            CatalogEntry entry =
-                                    authorizer.graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "delete a graph",
-                                            graph);
-                            deletedGraphs.delete(tx, entry, principal.actor());
-                            return deletedGraphs.unload(tx, entry, origin(principal)).value();
-                        });
-        return new OperationId(idempotentResult.text());
+        String what = "delete a graph";
+        authorizer.check(principal, AccessLevel.ADMINISTER, what);
+        Function<Transaction, String> delete = tx -> deletion.delete(tx, authorizer.graph(tx, principal, AccessLevel.ADMINISTER, what, graph), principal).value();
+        return new OperationId(idempotentExecutor.execute(principal, key, "delete graph " + graph, delete).text());
+    }
+
+    /**
+     * Brings a deleted graph back, with its id, history, releases and reviews. Tokens for it work
+     * again. Cancelled operations stay cancelled.
+     *
+     * @param graph its id, or its name if no other deleted graph had it
+     * @param name another name, for example because its own is taken
+     */
+    public Summary undelete(Principal principal, String graph, Optional<String> name, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
+        Function<Transaction, String> undelete = tx -> {
+            CatalogEntry entry = deletion.require(tx.snapshot(), principal, graph);
+            quota.check(tx, entry.tenant(), entry.actor());
+            deletion.undelete(tx, entry, name.orElse(entry.name()));
+            return entry.id().value();
+        };
+        String act = "undelete graph %s\n%s".formatted(graph, name);
+        return show(principal, idempotentExecutor.execute(principal, key, act, undelete).text());
     }
 
     /**
@@ -316,53 +429,9 @@ public final class GraphUseCases {
                         tx -> {
                             Graph graph = serviceDependencies.graphs().open(id);
                             return graph.head(Branch.MAIN).equals(created.head())
-                                    ? remove(tx, principal, graph.entry()).value()
+                                    ? deletion.discard(tx, graph.entry(), principal).value()
                                     : "";
                         });
-    }
-
-    private OperationId remove(Transaction tx, Principal principal, CatalogEntry entry) {
-        deletedGraphs.delete(tx, entry, principal.actor());
-        return deletedGraphs.remove(tx, entry, origin(principal));
-    }
-
-    private static Origin origin(Principal principal) {
-        return Origin.of(principal.actor(), principal.tenant());
-    }
-
-    /**
-     * Brings a deleted graph back, with its id, history, releases and reviews. Tokens for it work
-     * again. Cancelled operations stay cancelled.
-     *
-     * @param graph its id, or its name if no other deleted graph had it
-     * @param name another name, for example because its own is taken
-     */
-    public Summary undelete(
-            Principal principal, String graph, Optional<String> name, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
-        String id =
-                idempotentExecutor
-                        .execute(
-                                principal,
-                                key,
-                                "undelete graph %s\n%s".formatted(graph, name),
-                                tx -> {
-                                    CatalogEntry entry =
-                                            deletedGraphs
-                                                    .find(tx.snapshot(), principal, graph)
-                                                    .orElseThrow(() ->
-                                                            HedgerowException.of(
-                                                                    Failure.GRAPH_NOT_FOUND,
-                                                                    "There is no deleted graph '%s'; 'hedgerow graph list --deleted' lists them"
-                                                                            .formatted(graph)));
-                                    checkQuota(tx, entry.tenant(), entry.actor());
-                                    serviceDependencies
-                                            .graphs()
-                                            .undelete(tx, entry, name.orElse(entry.name()));
-                                    return entry.id().value();
-                                })
-                        .text();
-        return summary(serviceDependencies.graphs().open(new GraphId(id)));
     }
 
     /**

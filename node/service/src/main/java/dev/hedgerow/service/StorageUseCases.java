@@ -21,7 +21,7 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.retention.CompactGraph;
 import dev.hedgerow.service.retention.Copies;
-import dev.hedgerow.service.retention.DeletedGraphs;
+import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Backup;
@@ -51,7 +51,7 @@ public final class StorageUseCases {
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final GraphSizes sizes;
-    private final DeletedGraphs deletedGraphs;
+    private final GraphDeletion deletion;
     private final Erase erase;
     private final CompactGraph compactGraph;
 
@@ -60,11 +60,11 @@ public final class StorageUseCases {
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
             GraphSizes sizes,
-            DeletedGraphs deletedGraphs,
+            GraphDeletion deletion,
             Erase erase,
             CompactGraph compactGraph) {
         this.sizes = sizes;
-        this.deletedGraphs = deletedGraphs;
+        this.deletion = deletion;
         this.erase = erase;
         this.compactGraph = compactGraph;
         this.serviceDependencies = serviceDependencies;
@@ -210,7 +210,7 @@ public final class StorageUseCases {
                                             .find(tx, principal.tenant(), graph)
                                             .isPresent()
                                     ? Optional.empty()
-                                    : deletedGraphs.find(tx.snapshot(), principal, graph);
+                                    : deletion.find(tx.snapshot(), principal, graph);
                     CatalogEntry entry =
                             deleted.orElseGet(() ->
                                     authorizer.graph(
@@ -220,9 +220,9 @@ public final class StorageUseCases {
                                             "purge a graph",
                                             graph));
                     if (deleted.isEmpty()) {
-                        deletedGraphs.deleteNow(tx, entry, principal.actor());
+                        deletion.deleteNow(tx, entry, principal.actor());
                     }
-                    return deletedGraphs.purge(tx, entry, origin);
+                    return deletion.purge(tx, entry, origin);
                 });
     }
 
@@ -251,7 +251,7 @@ public final class StorageUseCases {
     public List<Deleted> deleted(Principal principal, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.ADMINISTER, "list deleted graphs");
         try (var now = serviceDependencies.store().snapshot()) {
-            return deletedGraphs
+            return deletion
                     .list(now, principal)
                     .filter(each -> each.entry().id().value().compareTo(after.orElse("")) > 0)
                     .limit(limit)
@@ -259,14 +259,14 @@ public final class StorageUseCases {
                             new Deleted(
                                     each.entry(),
                                     each.deleted(),
-                                    each.deleted().plus(DeletedGraphs.KEPT)))
+                                    each.deleted().plus(GraphDeletion.KEPT)))
                     .toList();
         }
     }
 
     /** Creates the schedule that removes expired graphs. */
     public void scheduleExpiry() {
-        deletedGraphs.schedule();
+        deletion.schedule();
     }
 
     /**

@@ -17,7 +17,7 @@ import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.retention.CompactGraph;
-import dev.hedgerow.service.retention.DeletedGraphs;
+import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.service.review.Checks;
@@ -49,7 +49,7 @@ public final class UseCases {
     private final RemoveGraph removeGraph;
     private final Erase erase;
     private final CompactGraph compactGraph;
-    private final DeletedGraphs deletedGraphs;
+    private final GraphDeletion deletion;
     private final ReplaceInstance replaceInstance;
     private final ApplySchema applySchema;
     private final ApplySchemaToGraphs applySchemaToGraphs;
@@ -75,7 +75,7 @@ public final class UseCases {
                         serviceDependencies.operations(),
                         serviceDependencies.queries());
         compactGraph = new CompactGraph(serviceDependencies.store());
-        deletedGraphs = new DeletedGraphs(serviceDependencies, removeGraph, erase);
+        deletion = new GraphDeletion(serviceDependencies, removeGraph, erase);
         replaceInstance = ReplaceInstance.of(serviceDependencies);
         var unfinished = new UnfinishedChange(serviceDependencies.operations());
         applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
@@ -83,7 +83,7 @@ public final class UseCases {
                 new ApplySchemaToGraphs(serviceDependencies.store(), serviceDependencies.graphs());
         graphs =
                 new GraphUseCases(
-                        serviceDependencies, authorizer, idempotentExecutor, deletedGraphs, quotas);
+                        serviceDependencies, authorizer, idempotentExecutor, deletion, quotas);
         schemas =
                 new SchemaUseCases(
                         serviceDependencies,
@@ -117,7 +117,7 @@ public final class UseCases {
                         authorizer,
                         idempotentExecutor,
                         sizes,
-                        deletedGraphs,
+                        deletion,
                         erase,
                         compactGraph);
         tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
@@ -135,7 +135,7 @@ public final class UseCases {
                 replaceInstance,
                 erase,
                 compactGraph,
-                deletedGraphs);
+                deletion);
     }
 
     /**

@@ -3,11 +3,13 @@ package dev.hedgerow.store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.Scopes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -247,6 +249,22 @@ public interface Store extends AutoCloseable {
             Scopes.create(tx, keys);
         }
 
+        /**
+         * Creates this scope for {@linkplain BulkLoad#putVersion imported} versions.
+         *
+         * @param protections by name; they can be older than the horizon
+         */
+        public void adopt(Transaction tx, Map<Key, CommitTimestamp> protections) {
+            Scopes.create(tx, keys);
+            protections.forEach((name, at) -> tx.protect(name, keys, at));
+            Scopes.put(tx, this);
+        }
+
+        /** The protections of exactly these keys, by name. */
+        public Map<Key, CommitTimestamp> protections(Reader reader) {
+            return ProtectedTimestamps.of(reader, keys);
+        }
+
         /** Changes the retention. The horizon follows when garbage collection next runs. */
         public void retain(Transaction tx, Optional<Duration> next) {
             Scopes.put(tx, new Scope(keys, next, horizon));
@@ -329,8 +347,14 @@ public interface Store extends AutoCloseable {
      *
      * @param stamp identifies it: its commit, or the begin of its bulk load
      * @param value empty for a tombstone
+     * @param commit the transaction that made it visible; later than the stamp for a row of a bulk
+     *     load
      */
-    record Version(Key key, CommitTimestamp stamp, Optional<byte[]> value) {}
+    record Version(
+            Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
+        /** The same version with another value, for {@link Transaction#rewrite}. */
+        public Version with(Optional<byte[]> next) { return new Version(key, stamp, commit, next); }
+    }
 
     /**
      * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of

@@ -136,6 +136,9 @@ class McpTest {
         assertThat(merge.path("merged").asBoolean()).isFalse();
 
         Review review = graph.review(merge.path("review").asString());
+        assertThat(merge.path("link").asString())
+                .isEqualTo("%s/g/%s/reviews/%s".formatted(node.url(), name, review.id()));
+        assertThat(preview.at("/changes/0/data").propertyNames()).containsExactly("city");
         assertThat(review.author()).isEqualTo("robin");
         assertThat(review.message()).isEqualTo("ann has moved");
         graph.returnReview(review.id(), "when?");
@@ -154,6 +157,76 @@ class McpTest {
         JsonNode history = content(call(agent, "history", "type", "Person", "key", "ann"));
         assertThat(history.at("/commits/0/changes/0/data/city").asString()).isEqualTo("Köln");
         assertThat(history.at("/commits/0/merged/0/actor").asString()).isEqualTo("robin");
+    }
+
+    @Test
+    void agentChangesTheSchemaOfItsBranchAndRevertsACommit() {
+        McpSyncClient agent = client(agentToken).build();
+        call(agent, "start_branch", "name", "agent/pets");
+        String schema =
+                content(call(agent, "describe_schema", "as_text", true)).path("text").asString()
+                        + "\nnode Dog { chip: I64 @key }";
+
+        assertThat(
+                        content(call(agent, "change_schema", "branch", "main", "schema", schema))
+                                .path("code")
+                                .asString())
+                .isEqualTo("forbidden");
+        JsonNode applied =
+                content(call(agent, "change_schema", "branch", "agent/pets", "schema", schema));
+        agent.tool("operation")
+                .arguments(Map.of("id", applied.path("operation").asString(), "action", "wait"))
+                .call();
+        String commit =
+                content(
+                                call(
+                                        agent,
+                                        "write",
+                                        "branch",
+                                        "agent/pets",
+                                        "cypher",
+                                        "CREATE (:Dog {chip: 1})"))
+                        .path("commit")
+                        .asString();
+        JsonNode preview =
+                content(
+                        call(
+                                agent,
+                                "revert",
+                                "branch",
+                                "agent/pets",
+                                "commit",
+                                commit,
+                                "preview",
+                                true));
+        call(agent, "revert", "branch", "agent/pets", "commit", commit);
+
+        assertThat(preview.at("/changes/0/op").asString()).isEqualTo("delete");
+        assertThat(
+                        content(
+                                        call(
+                                                agent,
+                                                "history",
+                                                "branch",
+                                                "agent/pets",
+                                                "type",
+                                                "Dog",
+                                                "key",
+                                                1))
+                                .findValuesAsString("op"))
+                .containsExactly("delete", "insert");
+        Map<String, Object> pets = Map.of("name", name + "-pets", "schema", schema);
+        assertThat(agent.tool("create_graph").arguments(pets).call().isError()).isTrue();
+        assertThat(
+                        content(
+                                        client(node.token())
+                                                .build()
+                                                .tool("create_graph")
+                                                .arguments(pets)
+                                                .call())
+                                .path("name")
+                                .asString())
+                .isEqualTo(name + "-pets");
     }
 
     @Test

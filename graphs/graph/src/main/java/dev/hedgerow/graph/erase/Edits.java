@@ -38,14 +38,8 @@ final class Edits {
         this.erasure = erasure;
         this.changesQueries = changesQueries;
         try (var now = graph.store().snapshot()) {
-            fence = fence(now);
+            fence = ErasedRows.edits(now, graph.id());
         }
-    }
-
-    private long fence(Reader reader) {
-        return reader.get(ErasureKeys.fence(graph.id()))
-                .map(entry -> entry.tuple().number(0))
-                .orElse(0L);
     }
 
     /**
@@ -75,11 +69,11 @@ final class Edits {
     }
 
     private long commit(Transaction tx) {
-        if (fence(tx) != fence) {
+        if (ErasedRows.edits(tx, graph.id()) != fence) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT, "Another worker has changed the history");
         }
-        tx.put(ErasureKeys.fence(graph.id()), Tuple.of(fence + 1));
+        ErasedRows.setEdits(tx, graph.id(), fence + 1);
         pending.forEach(edit -> edit.accept(tx));
         removed.forEach(
                 (what, count) -> tx.add(ErasureKeys.removed(graph.id(), erasure, what), count));

@@ -25,8 +25,4 @@ final class ErasureKeys {
     static KeyRange removed(GraphId graph, String erasure) {
         return KeyRange.below(GraphKeys.GRAPH, Tuple.of(graph.value(), "er", erasure));
     }
-
-    static Key fence(GraphId graph) {
-        return GraphKeys.GRAPH.key(graph.value(), "ef");
-    }
 }

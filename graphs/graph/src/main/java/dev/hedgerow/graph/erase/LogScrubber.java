@@ -58,13 +58,8 @@ final class LogScrubber {
      */
     boolean run(boolean hasCounters) {
         for (Version version : versions.apply(space.log())) {
-            version.value()
-                    .ifPresent(value ->
-                            new LogEntry(
-                                            new Entry(version.key(), value, version.stamp()),
-                                            hasCounters)
-                                    .scrub());
-        }
+            if (version.value().isPresent()) { new LogEntry(version, hasCounters).scrub(); }
+}
         if (!hasCounters && traces.hasRows()) {
             // garbage collection can have removed the entry of a chunk
             edits.flush();
@@ -87,8 +82,7 @@ final class LogScrubber {
     /** Encoded changed keys that stay, and those that go. */
     private record Split(byte[] kept, List<ChangedKey> erased) {
         Version asChunk(Version before) {
-            return new Version(
-                    before.key(), before.stamp(), Optional.of(Tuple.of((Object) kept).encode()));
+            return before.with(Optional.of(Tuple.of((Object) kept).encode()));
         }
     }
 
@@ -105,14 +99,15 @@ final class LogScrubber {
 
     /** One log entry. Each of its chunks changes atomically with its counts and the counters. */
     private final class LogEntry {
-        private final Entry entry;
+        private final Version version;
+private final Entry entry;
         private final Commit commit;
         private final boolean hasCounters;
         private final Map<String, Counts.OfType> counts;
         private boolean isEdited;
 
-        LogEntry(Entry entry, boolean hasCounters) {
-            this.entry = entry;
+        LogEntry(Version version, boolean hasCounters) { this.version = version;
+this.entry = new Entry(version.key(), version.value().orElseThrow(), version.commit());
             this.hasCounters = hasCounters;
             commit = CommitCodec.decode("", entry);
             counts = new TreeMap<>(commit.counts().byType());
@@ -190,10 +185,7 @@ final class LogScrubber {
         }
 
         private Version edited(Optional<byte[]> inline) {
-            return new Version(
-                    entry.key(),
-                    entry.stamp(),
-                    Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
+            return version.with(Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
         }
     }
 }

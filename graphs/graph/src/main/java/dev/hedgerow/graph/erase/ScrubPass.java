@@ -225,6 +225,6 @@ final class ScrubPass {
                 what,
                 1,
                 size,
-                tx -> tx.rewrite(new Version(version.key(), version.stamp(), value)));
+                tx -> tx.rewrite(version.with(value)));
     }
 }

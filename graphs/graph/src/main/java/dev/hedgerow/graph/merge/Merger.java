@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
@@ -229,7 +229,12 @@ public final class Merger {
                     MergeSource.of(
                             graphContext,
                             request,
-                            new MergeSource.Target(into, ours, tx, tx.asOf(graphContext.keys(), tx.stamp()), BranchOverlay.past(graphContext.id(), tx)));
+                            new MergeSource.Target(
+                                    into,
+                                    ours,
+                                    tx,
+                                    tx.asOf(graphContext.keys(), tx.stamp()),
+                                    BranchOverlay.past(graphContext.id(), tx)));
             rowMapper = source.schema().rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);

@@ -2,7 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.LoadPreview;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -45,7 +45,7 @@ public final class Restoration {
     }
 
     /** The changes that the restore would make now. */
-    public LoadPreview preview(RestoreRequest request) {
+    public LoadRequest.Preview preview(RestoreRequest request) {
         MergeRequest merge = merge(request);
         try (var earlier = new EarlierState(graphContext, request.at())) {
             return smallOrLarge(
@@ -65,7 +65,7 @@ public final class Restoration {
                                     new WriteOutcome.Rejected(violations, violations.size())
                                             .orThrow();
                         }
-                        return new LoadPreview(preview.into(), preview.counts(), preview.changes());
+                        return new LoadRequest.Preview(preview.into(), preview.counts(), preview.changes());
                     });
         }
     }
@@ -185,7 +185,7 @@ public final class Restoration {
             return commit;
         }
 
-        LoadPreview preview() {
+        LoadRequest.Preview preview() {
             var _ = checked();
             if (!violations.isEmpty()) {
                 var _ = violations.rejected().orThrow();
@@ -200,7 +200,7 @@ public final class Restoration {
                     }
                 }
             }
-            return new LoadPreview(ours.head(), tally.counts(), changes);
+            return new LoadRequest.Preview(ours.head(), tally.counts(), changes);
         }
 
         Counts write(MergeRequest request) {

@@ -74,7 +74,7 @@ public final class CommitCodec {
     /** Writes the log entry of the transaction's own commit, without a read. */
     public static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, List<ChangedKey> changed) {
-        var chunks = chunks(changed, CHUNK_BYTES);
+        var chunks = chunks(changed);
         boolean inline = chunks.size() == 1 && chunks.getFirst().length <= INLINE_MAX;
         write(tx, space, head, counts, inline ? chunks.getFirst() : null);
         for (int i = 0; !inline && i < chunks.size(); i++) {
@@ -178,7 +178,10 @@ public final class CommitCodec {
         }
     }
 
-    private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
+    /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */
+public static List<byte[]> chunks(List<ChangedKey> changed) { return chunks(changed, CHUNK_BYTES); }
+
+private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
         var chunks = new ArrayList<byte[]>();
         var groups = new ArrayList<Tuple>();
         var group = new ArrayList<@Nullable Object>();

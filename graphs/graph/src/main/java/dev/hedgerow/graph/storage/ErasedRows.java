@@ -21,6 +21,19 @@ public final class ErasedRows {
         tx.add(epochKey(graph), 1);
     }
 
+    /** The number of transactions that have changed old versions. It is the fencing token of erasures. */
+    public static long edits(Reader reader, GraphId graph) {
+        return reader.get(editsKey(graph)).map(entry -> entry.tuple().number(0)).orElse(0L);
+    }
+
+    public static void setEdits(Transaction tx, GraphId graph, long edits) {
+        tx.put(editsKey(graph), Tuple.of(edits));
+    }
+
+    private static Key editsKey(GraphId graph) {
+        return GraphKeys.GRAPH.key(graph.value(), "ef");
+    }
+
     private static Key epochKey(GraphId graph) {
         return GraphKeys.GRAPH.key(graph.value(), "ee");
     }

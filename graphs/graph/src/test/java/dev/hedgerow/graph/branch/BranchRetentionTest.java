@@ -129,7 +129,7 @@ final class BranchRetentionTest {
         graph.createBranch(CreateBranch.of("dev", "ann"));
         CommitTimestamp fork = graph.branch("dev").fork();
         age(Branch.MAIN, "ann", 2);
-        graphs.delete(graph.id());
+        new DeletedGraphs(store, graphs).delete(graph.id());
         store.collect();
         assertGone(fork);
     }

@@ -115,7 +115,7 @@ public final class Node implements AutoCloseable {
                         configuration.workers(),
                         Failpoints.none());
         runner.start(identity.instance(), identity.incarnation());
-        meters = new NodeMeters(fleet, graphs, queries, operations, environment);
+        meters = new NodeMeters(fleet, graphs, queries, operations, new DeletedGraphs(store, graphs), environment);
         volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));

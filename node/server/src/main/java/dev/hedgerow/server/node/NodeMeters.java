@@ -48,6 +48,7 @@ final class NodeMeters implements AutoCloseable {
 
     private final Fleet fleet;
     private final Graphs graphs;
+private final DeletedGraphs deleted;
     private final Queries queries;
     private final Operations operations;
     private final Clock clock;
@@ -73,8 +74,8 @@ final class NodeMeters implements AutoCloseable {
             Graphs graphs,
             Queries queries,
             Operations operations,
-            Environment environment) {
-        this.fleet = fleet;
+            DeletedGraphs deleted, Environment environment) {
+this.deleted = deleted; this.fleet = fleet;
         this.graphs = graphs;
         this.queries = queries;
         this.operations = operations;
@@ -185,7 +186,7 @@ final class NodeMeters implements AutoCloseable {
                 states,
                 lag,
                 operations(),
-                graphs.deletedCount(),
+                deleted.count(),
                 operations
                         .pending(StorageUseCases.ERASURES, Page.Request.first(PAGE))
                         .items()

@@ -7,7 +7,7 @@ import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -246,6 +246,7 @@ class OpenapiLiveTest {
             recorded("find", server.post("/v1/graphs/tour/find", town));
             var restore = Map.of("at", written.text("commit"), "preview", true);
             recorded("restoreBranch", server.post("/v1/graphs/tour/restore", restore));
+            history(written.text("commit"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Road")));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Raod")));
             recorded("listCommits", server.get("/v1/graphs/tour/commits"));
@@ -256,6 +257,24 @@ class OpenapiLiveTest {
             String row = "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n";
             String load = "/v1/graphs/tour/load?message=more";
             recorded("load", server.ask(server.token(), "POST", load, row, lines));
+        }
+
+        private void history(String commit) {
+            String graph = "/v1/graphs/tour";
+            recorded("createTag", server.post(graph + "/tags", Map.of("name", "v1")));
+            recorded("listTags", server.get(graph + "/tags"));
+            recorded("deleteTag", server.delete(graph + "/tags/v1"));
+            var pick = Map.of("commit", commit);
+            recorded("previewRevert", server.post(graph + "/revert/preview", pick));
+            recorded("revert", server.post(graph + "/revert", pick));
+            recorded("previewCherryPick", server.post(graph + "/cherry-pick/preview", pick));
+            recorded("cherryPick", server.post(graph + "/cherry-pick", pick));
+            recorded("forkGraph", server.post(graph + "/fork", Map.of("name", "forked")));
+            var dump = server.get(graph + "/dump");
+            recorded("dumpGraph", dump);
+            recorded(
+                    "loadDump",
+                    server.ask(server.token(), "PUT", "/v1/graphs/loaded/dump", dump.body()));
         }
 
         private void imports() {

@@ -65,6 +65,7 @@ class TokenScopeTest {
                         .replace("{graph}", graph)
                         .replace("{branch}", "agent%2Fone")
                         .replace("{review}", "rv_00000000000000000000000000")
+                        .replace("{tag}", "none")
                         .replace("{type}", "Town")
                         .replace("{key}", "A")
                         .replace("{operation}", secretOperation)
@@ -96,7 +97,8 @@ class TokenScopeTest {
                 for (String graph : List.of("secret", secretGraph)) {
                     var answer = asked(agent, route, graph);
 
-                    boolean isOfTheTenant = route.path().endsWith("/rename");
+                    boolean isOfTheTenant =
+                            (route.method() + route.path()).matches(".*/(rename|fork)|PUT.*/dump");
                     assertThat(answer.code())
                             .as("%s %s: %s", route.method(), route.path(), answer)
                             .isEqualTo(isOfTheTenant ? "forbidden" : "graph_not_found");
@@ -216,7 +218,15 @@ class TokenScopeTest {
             assertThat(server.ask(writer, "POST", graph + "/load" + on, load).code())
                     .isEqualTo("forbidden");
         }
+        var pick = Map.of("commit", server.get(graph).text("commit"));
+        for (String path : List.of("/revert", "/cherry-pick")) {
+            assertThat(server.ask(writer, "POST", graph + path, pick).code())
+                    .isEqualTo("forbidden");
+        }
+        assertThat(server.ask(writer, "GET", graph + "/dump", null).code()).isEqualTo("forbidden");
         var branch = Map.of("name", "theirs");
+        assertThat(server.ask(writer, "POST", graph + "/tags", branch).code())
+                .isEqualTo("forbidden");
         assertThat(server.ask(writer, "POST", graph + "/branches", branch).code())
                 .isEqualTo("forbidden");
         assertThat(server.ask(writer, "DELETE", graph + "/branches/other", null).code())

@@ -71,7 +71,7 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
         if (request.extent() == Extent.PLACEMENT) {
             return;
         }
-        steps.run("rows", () -> serviceDependencies.graphs().removeRows(graph, _ -> {}));
+        steps.run("rows", () -> new DeletedGraphs(serviceDependencies.store(), serviceDependencies.graphs()).removeRows(graph, _ -> {}));
         steps.run(
                 "reviews",
                 () -> {

@@ -23,6 +23,8 @@ import java.util.stream.StreamSupport;
 public final class Copies {
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String BACKUP = "backup";
+private static final String FORK = "fork";
+private static final String DUMP = "dump";
 
     /** Further copies of one kind are only counted. */
     private static final int LISTED_MAX = 20;
@@ -39,11 +41,13 @@ public final class Copies {
     public Copies(Store store, Graphs graphs) {
         this.store = store;
         sources.put(BACKUP, Copies::backups);
+sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
+sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(
                 "deleted graph",
                 (now, graph) ->
-                        graphs.deleted(now, Optional.of(graph.tenant()))
-                                .map(Graphs.DeletedGraph::entry)
+                        new DeletedGraphs(store, graphs).list(now, Optional.of(graph.tenant()))
+                                .map(DeletedGraphs.DeletedGraph::entry)
                                 .filter(other -> other.name().equals(graph.name()))
                                 .map(other -> "%s had the same name".formatted(other.id())));
         sources.put(
@@ -64,6 +68,25 @@ public final class Copies {
     /** Records a backup, so that later reports name it. */
     public static void recordBackup(Transaction tx, CommitTimestamp upTo, String place) {
         tx.put(SERVICE.key(BACKUP, upTo, place), Tuple.of());
+    }
+
+    /** Records a fork. Its own forks and dumps are in its own reports. */
+    public static void recordFork(Transaction tx, GraphId source, GraphId fork, String name) {
+        record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
+    }
+
+    public static void recordDump(Transaction tx, GraphId source, String actor) {
+        record(tx, source, DUMP, "made by " + actor);
+    }
+
+    private static void record(Transaction tx, GraphId source, String kind, String detail) {
+        tx.putVersionstamped(SERVICE, Tuple.of("copy", source.value(), kind, Tuple.COMMIT_STAMP), Tuple.of(detail));
+    }
+
+    private static Stream<String> recorded(Reader now, CatalogEntry graph, String kind) {
+        KeyRange all = KeyRange.below(SERVICE, Tuple.of("copy", graph.id().value(), kind));
+        return StreamSupport.stream(now.stream(all).spliterator(), false)
+                .map(row -> "%s at %s".formatted(row.tuple().string(0), row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private static Stream<String> backups(Reader now, CatalogEntry graph) {

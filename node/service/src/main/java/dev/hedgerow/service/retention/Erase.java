@@ -223,7 +223,7 @@ public final class Erase implements OperationType<Erase.Request> {
                                 .forEach(member -> members.add(member.value()));
         if (isWhole) {
             queries.drop(graph);
-            graphs.removeRows(graph, _ -> files.run());
+            new DeletedGraphs(store, graphs).removeRows(graph, _ -> files.run());
         } else {
             files.run();
         }

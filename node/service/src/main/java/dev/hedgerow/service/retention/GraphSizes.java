@@ -94,7 +94,7 @@ public final class GraphSizes {
     private long bytes(String tenant) {
         try (var now = store.snapshot()) {
             long bytes =
-                    graphs.deleted(now, Optional.of(tenant))
+                    new DeletedGraphs(store, graphs).list(now, Optional.of(tenant))
                             .mapToLong(each -> bytes(each.entry()))
                             .sum();
             List<CatalogEntry> page = graphs.list(now, tenant, Optional.empty(), PAGE);

@@ -50,10 +50,7 @@ public final class ReviewEraser {
                                         .map(row ->
                                                 tx ->
                                                         tx.rewrite(
-                                                                new Version(
-                                                                        version.key(),
-                                                                        version.stamp(),
-                                                                        Optional.of(row)))));
+                                                                version.with(Optional.of(row)))));
     }
 
     private long erase(KeyRange keys, Predicate<Key> isErased) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.service.review;
 
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
 public final class ReviewStore {
@@ -271,6 +273,25 @@ public final class ReviewStore {
         }
         byte[] next = Tuple.ofAll(fields).encode();
         return Arrays.equals(next, stored) ? Optional.empty() : Optional.of(next);
+    }
+
+    /** The reviews of a graph and their decisions, for its dump. */
+    public static List<Graphs.Attachment> attachments() {
+        return List.of(
+                attachment("review", ReviewStore::decode),
+                attachment("open-review", row -> row.tuple().string(0)),
+                attachment(
+                        "review-decision",
+                        row -> DecisionCodec.decode(row.key().tuple().string(3), row.tuple())));
+    }
+
+    private static Graphs.Attachment attachment(String kind, Function<Reader.Entry, ?> decoder) {
+        return new Graphs.Attachment(
+                kind,
+                graph -> SERVICE.key(kind, graph.value()),
+                row -> {
+                    var _ = decoder.apply(row);
+                });
     }
 
     private static Key key(GraphId graph, String id) {

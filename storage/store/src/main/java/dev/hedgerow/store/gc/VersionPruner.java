@@ -94,11 +94,11 @@ final class VersionPruner {
      * count.
      */
     private CommitTimestamp published(byte[] here) {
-        CommitTimestamp begun = StorageFormat.stamp(here);
+        CommitTimestamp begun = StorageFormat.load(at);
         if (bulkLoadRegistry.isUnderWay(begun)) {
             return CommitTimestamp.MAX;
         }
-        CommitTimestamp published = bulkLoadRegistry.visibleFrom(begun);
+        CommitTimestamp published = bulkLoadRegistry.commit(at);
         if (published == null) {
             garbage.delete(here);
             return CommitTimestamp.MAX;

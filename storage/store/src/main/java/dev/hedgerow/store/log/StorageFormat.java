@@ -1,6 +1,7 @@
 package dev.hedgerow.store.log;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import java.lang.invoke.MethodHandles;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** The stored format: keys, values and version suffixes. */
 @SuppressWarnings("MutablePublicArray") // keys and values, which the store never modifies
@@ -41,6 +43,11 @@ public final class StorageFormat {
 
     /** Only in log entries: changes of older versions, which is no version itself. */
     public static final byte EDIT = 4;
+
+    /** Rows of a load that have their own timestamp. The last bytes of the value name the load. */
+    private static final byte IMPORTED = 5;
+
+    private static final byte IMPORTED_DELETED = 6;
 
     private static final byte DATA = 1;
     public static final int SUFFIX = 10;
@@ -85,6 +92,37 @@ public final class StorageFormat {
         return stored(LOADED, payload);
     }
 
+    /**
+     * A version that has its own timestamp once its load is published; a tombstone if it is empty.
+     */
+    public static byte[] imported(Optional<byte[]> payload, CommitTimestamp load) {
+        byte[] bytes = payload.orElse(new byte[0]);
+        return ByteBuffer.allocate(1 + bytes.length + Long.BYTES)
+                .put(payload.isPresent() ? IMPORTED : IMPORTED_DELETED)
+                .put(bytes)
+                .putLong(load.value())
+                .array();
+    }
+
+    /** Whether the first byte of the value marks an {@link #imported} version. */
+    public static boolean isImported(byte kind) {
+        return kind == IMPORTED || kind == IMPORTED_DELETED;
+    }
+
+    /** The load of a version that {@link #isLoaded}. Only an imported one needs its value. */
+    public static CommitTimestamp load(Storage.Cursor at) {
+        if (!isImported(at.valueHead())) {
+            return stamp(at.key());
+        }
+        byte[] stored = at.value();
+        return importedBy(stored, stored.length);
+    }
+
+    /** The load of the imported value that ends before an offset. */
+    public static CommitTimestamp importedBy(byte[] stored, int end) {
+        return new CommitTimestamp((long) LONGS.get(stored, end - Long.BYTES));
+    }
+
     private static byte[] stored(byte kind, byte[] payload) {
         var stored = new byte[payload.length + 1];
         stored[0] = kind;
@@ -98,7 +136,7 @@ public final class StorageFormat {
 
     /** Whether the first byte of the value marks a tombstone. */
     public static boolean isDeleted(byte kind) {
-        return kind == DELETED[0] || kind == LOADED_DELETED[0];
+        return kind == DELETED[0] || kind == LOADED_DELETED[0] || kind == IMPORTED_DELETED;
     }
 
     /** Whether the visibility depends on the load, and not on the timestamp in the key. */
@@ -108,7 +146,7 @@ public final class StorageFormat {
 
     /** Whether the first byte of the value marks a row of a load. */
     public static boolean isLoaded(byte kind) {
-        return kind == LOADED || kind == LOADED_DELETED[0];
+        return kind == LOADED || kind == LOADED_DELETED[0] || isImported(kind);
     }
 
     public static boolean isEdit(byte[] stored) {
@@ -116,7 +154,8 @@ public final class StorageFormat {
     }
 
     public static byte[] payload(byte[] stored) {
-        return Arrays.copyOfRange(stored, 1, stored.length);
+        return Arrays.copyOfRange(
+                stored, 1, stored.length - (isImported(stored[0]) ? Long.BYTES : 0));
     }
 
     /** The stored key of a version. */

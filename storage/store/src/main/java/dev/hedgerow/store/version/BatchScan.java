@@ -120,7 +120,11 @@ final class BatchScan implements EntryBatches {
         if (kind == EntryBatch.NO_ROOM) {
             return false;
         }
-        if (!StorageFormat.isLoaded((byte) kind) || isSeen(version)) {
+        boolean isVisible =
+                StorageFormat.isImported((byte) kind)
+                        ? bulkLoadRegistry.visibleFrom(entryBatch.removeLoad()) != null
+                        : !StorageFormat.isLoaded((byte) kind) || isSeen(version);
+        if (isVisible) {
             decided = entryBatch.bytes();
             decidedBegin = begin;
             decidedEnd = end;

@@ -11,7 +11,9 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -96,6 +98,18 @@ public final class ProtectedTimestamps {
         reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))
                 .forEach(entry -> all.add(decode(entry)));
         return all;
+    }
+
+    /** The protections of exactly this range, by name. */
+    public static Map<Key, CommitTimestamp> of(Reader reader, KeyRange keys) {
+        var found = new TreeMap<Key, CommitTimestamp>();
+        for (var entry : reader.stream(KeyRange.below(PROTECTIONS, MOMENTS))) {
+            RangeAt read = decode(entry);
+            if (read.keys().equals(keys)) {
+                found.put(Key.wrap(entry.key().tuple().bytes(2)), read.at());
+            }
+        }
+        return found;
     }
 
     private static RangeAt decode(Reader.Entry entry) {

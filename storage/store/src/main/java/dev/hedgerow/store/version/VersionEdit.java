@@ -76,9 +76,13 @@ public sealed interface VersionEdit {
         if (at.valid() && Arrays.equals(at.key(), version)) {
             batch.put(
                     version,
-                    StorageFormat.isLoaded(at.valueHead())
-                            ? value.map(StorageFormat::loaded).orElse(StorageFormat.LOADED_DELETED)
-                            : value.map(StorageFormat::value).orElse(StorageFormat.DELETED));
+                    StorageFormat.isImported(at.valueHead())
+                            ? StorageFormat.imported(value, StorageFormat.load(at))
+                            : StorageFormat.isLoaded(at.valueHead())
+                                    ? value.map(StorageFormat::loaded)
+                                            .orElse(StorageFormat.LOADED_DELETED)
+                                    : value.map(StorageFormat::value)
+                                            .orElse(StorageFormat.DELETED));
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +65,7 @@ public final class VersionScan {
 
     /** Whether the version at the cursor is visible from the timestamp on, or earlier. */
     static boolean isCommitted(Storage.Cursor at, BulkLoadRegistry loads, CommitTimestamp upTo) {
-        CommitTimestamp own = StorageFormat.stamp(at.key());
-        CommitTimestamp commit =
-                StorageFormat.isLoaded(at.valueHead()) ? loads.visibleFrom(own) : own;
+        CommitTimestamp commit = loads.commit(at);
         return commit != null && !commit.isAfter(upTo);
     }
 
@@ -118,6 +117,7 @@ public final class VersionScan {
                                 new Store.Version(
                                         StorageFormat.key(at.key()),
                                         StorageFormat.stamp(at.key()),
+                                        Objects.requireNonNull(loads.commit(at)),
                                         StorageFormat.isDeleted(stored)
                                                 ? Optional.empty()
                                                 : Optional.of(StorageFormat.payload(stored))));

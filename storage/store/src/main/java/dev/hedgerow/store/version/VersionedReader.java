@@ -184,7 +184,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 return Optional.empty();
             }
             byte[] stored = value(at);
-            CommitTimestamp written = written(found, stored);
+            CommitTimestamp written = written(at, stored);
             if (written != null) {
                 return entry(key, written, stored);
             }
@@ -197,12 +197,11 @@ public final class VersionedReader implements Reader, AutoCloseable {
      * The commit that wrote the version; null if the version is not visible at the timestamp of the
      * reader.
      */
-    private @Nullable CommitTimestamp written(byte[] found, byte[] stored) {
-        CommitTimestamp own = StorageFormat.stamp(found);
+    private @Nullable CommitTimestamp written(Storage.Cursor at, byte[] stored) {
         if (!StorageFormat.isLoaded(stored)) {
-            return own;
+            return StorageFormat.stamp(at.key());
         }
-        CommitTimestamp published = bulkLoadRegistry.visibleFrom(own);
+        CommitTimestamp published = bulkLoadRegistry.commit(at);
         return published == null || published.isAfter(commitTimestamp) ? null : published;
     }
 
@@ -301,7 +300,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private void add(
             Storage.Cursor at, byte[] here, List<Entry> found, TombstoneRunDetector tombstoneRun) {
         byte[] stored = value(at);
-        CommitTimestamp written = written(here, stored);
+        CommitTimestamp written = written(at, stored);
         if (written == null) {
             at.next();
             return;

@@ -194,8 +194,7 @@ final class ScopesTest {
                         tx.rewrite(
                                 new Store.Version(
                                         SPACE.key("b", 1),
-                                        written,
-                                        Optional.of(Tuple.of(7).encode())));
+                                        written, written, Optional.of(Tuple.of(7).encode())));
                     });
             var waits = new ArrayList<String>();
             var _ =

@@ -1,7 +1,7 @@
 package dev.hedgerow.service.retention;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
-import dev.hedgerow.graph.Graphs.DeletedGraph;
+import dev.hedgerow.graph.DeletedGraphs.DeletedGraph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -26,18 +26,20 @@ import java.util.stream.Stream;
  * The life of a deleted graph. It keeps its rows, releases, reviews and placement for {@link
  * #KEPT}. As an operation, which runs every hour, it removes the graphs whose time is over.
  */
-public final class DeletedGraphs implements OperationType<DeletedGraphs.Request> {
+public final class GraphDeletion implements OperationType<GraphDeletion.Request> {
     public static final Duration KEPT = Duration.ofDays(7);
 
     private static final Origin ORIGIN = Origin.of("graphs", "graphs");
     private static final int NAMED_MAX = 10;
 
     private final ServiceDependencies parts;
-    private final RemoveGraph removeGraph;
+    private final DeletedGraphs deleted;
+private final RemoveGraph removeGraph;
     private final Erase erase;
 
-    public DeletedGraphs(ServiceDependencies parts, RemoveGraph removeGraph, Erase erase) {
+    public GraphDeletion(ServiceDependencies parts, RemoveGraph removeGraph, Erase erase) {
         this.parts = parts;
+this.deleted = new DeletedGraphs(parts.store(), parts.graphs());
         this.removeGraph = removeGraph;
         this.erase = erase;
     }
@@ -46,36 +48,42 @@ public final class DeletedGraphs implements OperationType<DeletedGraphs.Request>
     public record Request() {}
 
     /**
-     * Deletes a graph and cancels its operations.
+     * Deletes a graph and cancels its operations. Returns the operation that frees its memory.
      *
-     * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have
-     *     finished
+     * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have finished
      */
-    public void delete(Transaction tx, CatalogEntry graph, String actor) {
+    public OperationId delete(Transaction tx, CatalogEntry graph, Principal principal) {
         if (parts.operations().inFlight(tx, Erase.of(graph.id()))) {
-            throw HedgerowException.of(
-                    Failure.LOCKED,
-                    "An erasure of the graph '%s' has not ended: wait for it, or purge the graph"
-                            .formatted(graph.name()));
+            throw HedgerowException.of(Failure.LOCKED, "An erasure of the graph '%s' has not ended: wait for it, or purge the graph".formatted(graph.name()));
         }
-        deleteNow(tx, graph, actor);
+        deleteNow(tx, graph, principal.actor());
+        return enqueue(tx, graph, RemoveGraph.Extent.MEMORY, Origin.of(principal.actor(), principal.tenant()));
     }
 
     /** {@link #delete} that also cancels erasures. The caller then purges the graph. */
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
-        parts.graphs().delete(tx, graph.id());
-        var _ =
-                parts.operations()
-                        .cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
+        deleted.delete(tx, graph.id());
+        var _ = parts.operations().cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
     }
 
-    /** Frees the memory and the derived files of a graph that can still be undeleted. */
-    public OperationId unload(Transaction tx, CatalogEntry graph, Origin origin) {
-        return enqueue(tx, graph, RemoveGraph.Extent.MEMORY, origin);
+    /** Deletes an empty graph permanently. */
+    public OperationId discard(Transaction tx, CatalogEntry graph, Principal principal) {
+        deleteNow(tx, graph, principal.actor());
+        return remove(tx, graph, Origin.of(principal.actor(), principal.tenant()));
+    }
+
+    public void undelete(Transaction tx, CatalogEntry graph, String name) {
+        deleted.undelete(tx, graph, name);
+    }
+
+    /** {@link #find} that fails with GRAPH_NOT_FOUND. */
+    public CatalogEntry require(Reader reader, Principal principal, String nameOrId) {
+        return find(reader, principal, nameOrId)
+                .orElseThrow(() -> HedgerowException.of(Failure.GRAPH_NOT_FOUND, "There is no deleted graph '%s'; 'hedgerow graph list --deleted' lists them".formatted(nameOrId)));
     }
 
     /** Ends a deleted graph. Garbage collection removes its versions from the files later. */
-    public OperationId remove(Transaction tx, CatalogEntry graph, Origin origin) {
+    private OperationId remove(Transaction tx, CatalogEntry graph, Origin origin) {
         abandon(tx, graph);
         return enqueue(tx, graph, RemoveGraph.Extent.ROWS, origin);
     }
@@ -97,7 +105,7 @@ public final class DeletedGraphs implements OperationType<DeletedGraphs.Request>
     }
 
     private void abandon(Transaction tx, CatalogEntry graph) {
-        parts.graphs().abandon(tx, graph);
+        deleted.abandon(tx, graph);
         var _ = parts.fleet().deallocate(tx, graph.id());
     }
 
@@ -113,8 +121,7 @@ public final class DeletedGraphs implements OperationType<DeletedGraphs.Request>
 
     /** The deleted graphs that the caller can access. */
     public Stream<DeletedGraph> list(Reader reader, Principal principal) {
-        return parts.graphs()
-                .deleted(reader, Optional.of(principal.tenant()))
+        return deleted.list(reader, Optional.of(principal.tenant()))
                 .filter(each -> principal.scope().includes(each.entry().id()));
     }
 
@@ -176,8 +183,7 @@ public final class DeletedGraphs implements OperationType<DeletedGraphs.Request>
         List<DeletedGraph> expired;
         try (var now = parts.store().snapshot()) {
             expired =
-                    parts.graphs()
-                            .deleted(now, Optional.empty())
+                    deleted.list(now, Optional.empty())
                             .filter(each -> each.deleted().isBefore(before))
                             .toList();
         }
@@ -188,8 +194,7 @@ public final class DeletedGraphs implements OperationType<DeletedGraphs.Request>
             var _ =
                     parts.store()
                             .transact(tx ->
-                                    parts.graphs()
-                                            .deleted(tx, graph.entry())
+                                    deleted.find(tx, graph.entry())
                                             .filter(graph::equals)
                                             .map(_ -> remove(tx, graph.entry(), origin)));
         }

@@ -1,0 +1,51 @@
+package dev.hedgerow.graph.archive;
+
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.BulkLoad;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rows of a new graph, which are durable but invisible. Closing it unpublished deletes them.
+ */
+public abstract sealed class StagedGraph implements Graphs.Staged permits StagedDump, StagedFork {
+    final GraphContext context;
+    final BulkLoad load;
+
+    StagedGraph(GraphContext context, List<KeyRange> ranges) {
+        this.context = context;
+        this.load = context.store().bulkLoad(ranges);
+    }
+
+    /** Runs the work that writes the rows, and makes them durable. */
+    final void fill(Runnable work) {
+        try {
+            work.run();
+            load.finish();
+        } catch (RuntimeException | Error e) {
+            load.close();
+            throw e;
+        }
+    }
+
+    public final GraphId id() {
+        return context.id();
+    }
+
+    /**
+     * Writes everything but the catalog entry.
+     *
+     * @return the first commit of main; empty if it is that of the transaction
+     */
+    public abstract Optional<CommitTimestamp> publish(Transaction tx, String actor);
+
+    @Override
+    public final void close() {
+        load.close();
+    }
+}
