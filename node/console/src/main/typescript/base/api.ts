@@ -166,7 +166,7 @@ export interface CloseReview {
 export interface Cluster {
     id: string;
     members: Member[];
-    /** How long old versions stay readable */
+    /** How long old versions of tables, operations and tokens are kept */
     retentionDays: number;
 }
 
@@ -198,6 +198,8 @@ export interface Commit {
     message: string;
     /** The numbers of inserted, changed and deleted rows by type */
     counts: Record<string, Counts>;
+    /** False if its state is older than the retention of the graph */
+    readable: boolean;
 }
 
 /** A page of commits of a branch, newest first. `next` is the position of the next page, with older commits. */
@@ -399,6 +401,22 @@ export interface Decision {
     at: string;
 }
 
+/** A graph that can be undeleted. */
+export interface DeletedGraph {
+    id: string;
+    name: string;
+    createdAt: string;
+    deletedAt: string;
+    /** It is removed within an hour after this time */
+    expiresAt: string;
+}
+
+/** A page of deleted graphs. `next` is the position of the next page, empty on the last one. */
+export interface DeletedGraphPage {
+    graphs: DeletedGraph[];
+    next?: string;
+}
+
 /** A deleted tag and the commit that it named. */
 export interface DeletedTag {
     graph: string;
@@ -445,6 +463,13 @@ export interface EdgeType {
     description?: string;
     from: string;
     to: string;
+}
+
+/** The node to erase. It is in the body, because addresses get into logs. */
+export interface EraseNode {
+    type: string;
+    /** The values of its key as text, or its generated id */
+    key: string[];
 }
 
 /** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
@@ -584,6 +609,21 @@ export interface GraphQueryPage {
     commit: string;
     queries: GraphQuery[];
     next?: string;
+}
+
+/** The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old. */
+export interface GraphStorage {
+    graph: string;
+    /** How long a commit stays readable after the next one; absent for ever */
+    retentionDays?: number;
+    /** Every state from this time on is readable; absent if the whole history is */
+    readableSince?: string;
+    /** Of the current rows, indexes and logs of all branches, before compression */
+    stateBytes: number;
+    /** Of older versions and deleted rows, before compression */
+    historyBytes: number;
+    /** Of both on disk, approximately. This counts against the tenant's quota. */
+    diskBytes: number;
 }
 
 /** A Raft group. */
@@ -1234,6 +1274,12 @@ export interface Restore {
     preview?: boolean;
 }
 
+/** The new retention of a graph. */
+export interface RetainGraph {
+    /** Absent to keep the whole history from now on */
+    days?: number;
+}
+
 /** A message for the author. */
 export interface ReturnReview {
     /** What the author should change */
@@ -1556,6 +1602,12 @@ export interface Token {
 export interface TokenPage {
     tokens: Token[];
     next?: string;
+}
+
+/** A request to undelete a graph. */
+export interface UndeleteGraph {
+    /** Default: the name that it had */
+    name?: string;
 }
 
 /** The versions of the node and its parts. */

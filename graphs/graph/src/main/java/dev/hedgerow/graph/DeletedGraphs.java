@@ -1,7 +1,27 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.branch.RangeCleaner;
+import dev.hedgerow.graph.storage.BranchName;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
 /** Deletes graphs of a catalog, brings them back, and removes their rows. */
 public final class DeletedGraphs {
     private final Store store;
@@ -134,5 +154,4 @@ public final class DeletedGraphs {
             return keys;
         });
     }
-
 }

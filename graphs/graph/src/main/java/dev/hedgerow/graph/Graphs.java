@@ -6,7 +6,6 @@ import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
 import dev.hedgerow.graph.archive.StagedGraph;
 import dev.hedgerow.graph.branch.Branches;
-import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -31,10 +30,6 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -317,8 +312,8 @@ public final class Graphs {
     }
 
     CatalogEntry takeName(Transaction tx, CatalogEntry entry, String name) {
-requireFree(tx, entry.tenant(), name);
-tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
+        requireFree(tx, entry.tenant(), name);
+        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
         var named =
                 new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
         tx.put(graphKey(entry.id()), encode(named, Optional.empty()));

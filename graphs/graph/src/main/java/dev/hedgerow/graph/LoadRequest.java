@@ -1,8 +1,8 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.kernel.CommitTimestamp;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -106,19 +106,16 @@ public record LoadRequest(
         }
     }
 
-
-
-/**
- * The effect that a load or restore would have now.
- *
- * @param head the newest commit of the branch
- * @param counts what it would change
- * @param changes the first {@link MergePreview#CHANGES_MAX} changes
- */
-public record Preview(CommitTimestamp head, Counts counts, List<Change> changes) {
-    public Preview {
-        changes = List.copyOf(changes);
+    /**
+     * The effect that a load or restore would have now.
+     *
+     * @param head the newest commit of the branch
+     * @param counts what it would change
+     * @param changes the first {@link MergePreview#CHANGES_MAX} changes
+     */
+    public record Preview(CommitTimestamp head, Counts counts, List<Change> changes) {
+        public Preview {
+            changes = List.copyOf(changes);
+        }
     }
-}
-
 }

@@ -135,7 +135,9 @@ final class ErasureTest {
                                             random.nextInt(3),
                                             "note",
                                             "of " + name));
-                    graph.load(LoadRequest.of(branch, List.of(RowSource.of("test", List.of(row))), "ann"));
+                    graph.load(
+                            LoadRequest.of(
+                                    branch, List.of(RowSource.of("test", List.of(row))), "ann"));
                 }
             }
         }

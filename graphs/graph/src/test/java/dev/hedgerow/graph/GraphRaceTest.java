@@ -211,7 +211,8 @@ class GraphRaceTest {
     @EveryStore
     void writeToAGraphThatIsBeingDeletedFails(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
-            test.store.beforeNextCommit(() -> new DeletedGraphs(test.store, test.graphs).delete(test.graph.id()));
+            test.store.beforeNextCommit(
+                    () -> new DeletedGraphs(test.store, test.graphs).delete(test.graph.id()));
 
             assertThatThrownBy(() -> test.write(test.person("ann")))
                     .isInstanceOf(HedgerowException.class);

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Commit.Difference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
 import dev.hedgerow.graph.storage.BranchKeys;

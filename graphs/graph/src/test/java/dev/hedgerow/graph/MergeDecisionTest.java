@@ -1,8 +1,8 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Commit.Difference;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeConflict.Side;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
 import dev.hedgerow.graph.MergeOutcome.HeadMoved;

@@ -1,11 +1,11 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Commit.Difference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
 import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeOutcome.Rejected;

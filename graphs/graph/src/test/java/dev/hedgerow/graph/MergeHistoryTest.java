@@ -1,10 +1,10 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Commit.Difference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
 import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeRequest.Resolution;

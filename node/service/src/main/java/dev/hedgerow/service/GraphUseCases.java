@@ -20,7 +20,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
-import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Releases;
@@ -29,14 +28,14 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.GraphQuota;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.GraphDeletion;
-import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Transaction.RowCounter;
 import java.io.InputStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -99,7 +98,7 @@ public final class GraphUseCases {
     public Summary create(
             Principal principal, String name, String schema, String source, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
-        
+
         var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
         return summary(
                 create(
@@ -116,7 +115,7 @@ public final class GraphUseCases {
             String act,
             Function<Transaction, GraphId> register) {
         authorizer.checkStorage(principal);
-var owner = new Owner(principal.tenant(), principal.actor());
+        var owner = new Owner(principal.tenant(), principal.actor());
         var result =
                 idempotentExecutor.execute(
                         principal,
@@ -145,7 +144,9 @@ var owner = new Owner(principal.tenant(), principal.actor());
             Principal principal,
             String name,
             Optional<String> key,
-            String act, Optional<GraphId> forked, Supplier<Graphs.Staged> stage) {
+            String act,
+            Optional<GraphId> forked,
+            Supplier<Graphs.Staged> stage) {
         Graphs graphs = serviceDependencies.graphs();
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
         if (earlier.isPresent()) {
@@ -155,7 +156,7 @@ var owner = new Owner(principal.tenant(), principal.actor());
                 .store()
                 .transact(tx -> {
                     authorizer.checkStorage(principal);
-graphs.requireFree(tx, principal.tenant(), name);
+                    graphs.requireFree(tx, principal.tenant(), name);
                     quota.check(tx, principal.tenant(), principal.actor());
                     return name;
                 });
@@ -165,9 +166,12 @@ graphs.requireFree(tx, principal.tenant(), name);
                     key,
                     act,
                     tx -> {
-        GraphId id = graphs.publish(tx, staged, principal.tenant(), name, principal.actor());
-        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
-        return id; });
+                        GraphId id =
+                                graphs.publish(
+                                        tx, staged, principal.tenant(), name, principal.actor());
+                        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
+                        return id;
+                    });
         }
     }
 
@@ -188,7 +192,8 @@ graphs.requireFree(tx, principal.tenant(), name);
                         principal,
                         fork.name(),
                         fork.key(),
-                        "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()), Optional.of(source.id()),
+                        "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()),
+                        Optional.of(source.id()),
                         () ->
                                 serviceDependencies
                                         .queries()
@@ -211,10 +216,12 @@ graphs.requireFree(tx, principal.tenant(), name);
     /** Authorizes a dump. The result writes it to a consumer of lines. */
     public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
-        serviceDependencies.store().transact(tx -> {
-            Copies.recordDump(tx, open.id(), principal.actor());
-            return graph;
-        });
+        serviceDependencies
+                .store()
+                .transact(tx -> {
+                    Copies.recordDump(tx, open.id(), principal.actor());
+                    return graph;
+                });
         return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
     }
 
@@ -230,7 +237,8 @@ graphs.requireFree(tx, principal.tenant(), name);
                         principal,
                         name,
                         key,
-                        "load dump " + name, Optional.empty(),
+                        "load dump " + name,
+                        Optional.empty(),
                         () -> serviceDependencies.graphs().stageDump(dump, attachments())));
     }
 
@@ -391,8 +399,16 @@ graphs.requireFree(tx, principal.tenant(), name);
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         String what = "delete a graph";
         authorizer.check(principal, AccessLevel.ADMINISTER, what);
-        Function<Transaction, String> delete = tx -> deletion.delete(tx, authorizer.graph(tx, principal, AccessLevel.ADMINISTER, what, graph), principal).value();
-        return new OperationId(idempotentExecutor.execute(principal, key, "delete graph " + graph, delete).text());
+        Function<Transaction, String> delete =
+                tx ->
+                        deletion.delete(
+                                        tx,
+                                        authorizer.graph(
+                                                tx, principal, AccessLevel.ADMINISTER, what, graph),
+                                        principal)
+                                .value();
+        return new OperationId(
+                idempotentExecutor.execute(principal, key, "delete graph " + graph, delete).text());
     }
 
     /**
@@ -402,14 +418,16 @@ graphs.requireFree(tx, principal.tenant(), name);
      * @param graph its id, or its name if no other deleted graph had it
      * @param name another name, for example because its own is taken
      */
-    public Summary undelete(Principal principal, String graph, Optional<String> name, Optional<String> key) {
+    public Summary undelete(
+            Principal principal, String graph, Optional<String> name, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
-        Function<Transaction, String> undelete = tx -> {
-            CatalogEntry entry = deletion.require(tx.snapshot(), principal, graph);
-            quota.check(tx, entry.tenant(), entry.actor());
-            deletion.undelete(tx, entry, name.orElse(entry.name()));
-            return entry.id().value();
-        };
+        Function<Transaction, String> undelete =
+                tx -> {
+                    CatalogEntry entry = deletion.require(tx.snapshot(), principal, graph);
+                    quota.check(tx, entry.tenant(), entry.actor());
+                    deletion.undelete(tx, entry, name.orElse(entry.name()));
+                    return entry.id().value();
+                };
         String act = "undelete graph %s\n%s".formatted(graph, name);
         return show(principal, idempotentExecutor.execute(principal, key, act, undelete).text());
     }

@@ -21,8 +21,8 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.retention.CompactGraph;
 import dev.hedgerow.service.retention.Copies;
-import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.Reader;
@@ -251,8 +251,7 @@ public final class StorageUseCases {
     public List<Deleted> deleted(Principal principal, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.ADMINISTER, "list deleted graphs");
         try (var now = serviceDependencies.store().snapshot()) {
-            return deletion
-                    .list(now, principal)
+            return deletion.list(now, principal)
                     .filter(each -> each.entry().id().value().compareTo(after.orElse("")) > 0)
                     .limit(limit)
                     .map(each ->

@@ -113,12 +113,9 @@ final class MemberStart {
             groups.refuse(removed::contains);
             requests.serve(groups.transport());
             // the majority for which this node waits can need its copy first
-            new StoreCopies(
-                            store,
-                            data.resolve("scratch").resolve("images"),
-                            groups::holdLogs,
-                            environment)
-                    .serve(groups.transport());
+            Path images = data.resolve("scratch").resolve("images");
+            groups.copiesIn(images);
+            new StoreCopies(store, images, groups::holdLogs, environment).serve(groups.transport());
             if (copied) {
                 enter(requests);
             }

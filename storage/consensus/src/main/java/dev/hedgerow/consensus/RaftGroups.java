@@ -26,4 +26,9 @@ public interface RaftGroups {
 
     /** Requests between the nodes. */
     PeerTransport transport();
+
+    /** Whether this node holds a copy of its store for another one. */
+    default boolean hasCopies() {
+        return false;
+    }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.raft;
 
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -9,6 +10,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Task;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Raft groups of a node. Each has a server of Ratis and a folder, and all share the
@@ -45,6 +48,7 @@ public final class RatisGroups implements RaftGroups {
     private final Environment environment;
     private final LogListener listener;
     private final List<RatisLog> logs = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Path copies;
 
     /**
      * @param options of the system group
@@ -282,6 +286,17 @@ public final class RatisGroups implements RaftGroups {
                             transport().request(source, CONFIGURATION, new byte[] {group}, TIMEOUT),
                             options.self());
         }
+    }
+
+    /** Sets the folder in which this node keeps copies of its store for others. */
+    public void copiesIn(Path folder) {
+        copies = folder;
+    }
+
+    @Override
+    public boolean hasCopies() {
+        Path folder = copies;
+        return folder != null && !DurableFiles.names(folder).isEmpty();
     }
 
     /**

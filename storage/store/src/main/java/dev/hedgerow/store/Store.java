@@ -350,10 +350,11 @@ public interface Store extends AutoCloseable {
      * @param commit the transaction that made it visible; later than the stamp for a row of a bulk
      *     load
      */
-    record Version(
-            Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
+    record Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
         /** The same version with another value, for {@link Transaction#rewrite}. */
-        public Version with(Optional<byte[]> next) { return new Version(key, stamp, commit, next); }
+        public Version with(Optional<byte[]> next) {
+            return new Version(key, stamp, commit, next);
+        }
     }
 
     /**

@@ -111,8 +111,8 @@ public final class ClusterCommands {
     @Command(
             name = "retention",
             description = {
-                "Show or set how long old versions stay readable",
-                "A shorter retention deletes history within minutes."
+                "Show or set how long old versions of tables are kept",
+                "A shorter retention deletes them within minutes. Graphs have 'graph retention'."
             })
     int retention(
             @Parameters(paramLabel = "DAYS", arity = "0..1", description = "1 to 3650")
@@ -122,7 +122,7 @@ public final class ClusterCommands {
                 days.map(cluster::setRetention).orElseGet(cluster::show),
                 shown ->
                         session.print(
-                                "The cluster keeps old versions for "
+                                "The cluster keeps old versions of tables for "
                                         + TextFormat.plural(shown.retentionDays(), "day")));
     }
 

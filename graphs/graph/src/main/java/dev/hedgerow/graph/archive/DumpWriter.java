@@ -3,6 +3,7 @@ package dev.hedgerow.graph.archive;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graphs.Attachment;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -70,7 +71,10 @@ public final class DumpWriter {
             try (var later = store.snapshot()) {
                 Store.Scope scope = scope(later, context);
                 if (ErasedRows.edits(later, context.id()) != ErasedRows.edits(now, context.id())) {
-                    throw HedgerowException.of(Failure.LOCKED, "An erasure has changed the history of '%s' during its dump: repeat the dump".formatted(name));
+                    throw HedgerowException.of(
+                            Failure.LOCKED,
+                            "An erasure has changed the history of '%s' during its dump: repeat the dump"
+                                    .formatted(name));
                 }
                 out.add(
                         Tuple.of(

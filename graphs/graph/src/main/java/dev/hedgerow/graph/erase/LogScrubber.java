@@ -58,8 +58,10 @@ final class LogScrubber {
      */
     boolean run(boolean hasCounters) {
         for (Version version : versions.apply(space.log())) {
-            if (version.value().isPresent()) { new LogEntry(version, hasCounters).scrub(); }
-}
+            if (version.value().isPresent()) {
+                new LogEntry(version, hasCounters).scrub();
+            }
+        }
         if (!hasCounters && traces.hasRows()) {
             // garbage collection can have removed the entry of a chunk
             edits.flush();
@@ -100,14 +102,15 @@ final class LogScrubber {
     /** One log entry. Each of its chunks changes atomically with its counts and the counters. */
     private final class LogEntry {
         private final Version version;
-private final Entry entry;
+        private final Entry entry;
         private final Commit commit;
         private final boolean hasCounters;
         private final Map<String, Counts.OfType> counts;
         private boolean isEdited;
 
-        LogEntry(Version version, boolean hasCounters) { this.version = version;
-this.entry = new Entry(version.key(), version.value().orElseThrow(), version.commit());
+        LogEntry(Version version, boolean hasCounters) {
+            this.version = version;
+            this.entry = new Entry(version.key(), version.value().orElseThrow(), version.commit());
             this.hasCounters = hasCounters;
             commit = CommitCodec.decode("", entry);
             counts = new TreeMap<>(commit.counts().byType());
@@ -185,7 +188,8 @@ this.entry = new Entry(version.key(), version.value().orElseThrow(), version.com
         }
 
         private Version edited(Optional<byte[]> inline) {
-            return version.with(Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
+            return version.with(
+                    Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
         }
     }
 }

@@ -221,10 +221,6 @@ final class ScrubPass {
     private void rewrite(String what, Version version, Optional<byte[]> value) {
         hasFound = true;
         long size = version.key().bytes().length + value.map(bytes -> bytes.length).orElse(0);
-        edits.add(
-                what,
-                1,
-                size,
-                tx -> tx.rewrite(version.with(value)));
+        edits.add(what, 1, size, tx -> tx.rewrite(version.with(value)));
     }
 }

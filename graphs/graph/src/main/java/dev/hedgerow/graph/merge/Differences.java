@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;

@@ -65,7 +65,8 @@ public final class Restoration {
                                     new WriteOutcome.Rejected(violations, violations.size())
                                             .orThrow();
                         }
-                        return new LoadRequest.Preview(preview.into(), preview.counts(), preview.changes());
+                        return new LoadRequest.Preview(
+                                preview.into(), preview.counts(), preview.changes());
                     });
         }
     }

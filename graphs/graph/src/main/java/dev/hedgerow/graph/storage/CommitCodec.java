@@ -179,9 +179,11 @@ public final class CommitCodec {
     }
 
     /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */
-public static List<byte[]> chunks(List<ChangedKey> changed) { return chunks(changed, CHUNK_BYTES); }
+    public static List<byte[]> chunks(List<ChangedKey> changed) {
+        return chunks(changed, CHUNK_BYTES);
+    }
 
-private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
+    private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
         var chunks = new ArrayList<byte[]>();
         var groups = new ArrayList<Tuple>();
         var group = new ArrayList<@Nullable Object>();

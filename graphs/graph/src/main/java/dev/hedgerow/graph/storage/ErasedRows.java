@@ -21,7 +21,10 @@ public final class ErasedRows {
         tx.add(epochKey(graph), 1);
     }
 
-    /** The number of transactions that have changed old versions. It is the fencing token of erasures. */
+    /**
+     * The number of transactions that have changed old versions. It is the fencing token of
+     * erasures.
+     */
     public static long edits(Reader reader, GraphId graph) {
         return reader.get(editsKey(graph)).map(entry -> entry.tuple().number(0)).orElse(0L);
     }

@@ -8,6 +8,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;

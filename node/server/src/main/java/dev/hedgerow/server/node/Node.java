@@ -12,6 +12,7 @@ import dev.hedgerow.fleet.LocalVolumes;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
@@ -115,7 +116,14 @@ public final class Node implements AutoCloseable {
                         configuration.workers(),
                         Failpoints.none());
         runner.start(identity.instance(), identity.incarnation());
-        meters = new NodeMeters(fleet, graphs, queries, operations, new DeletedGraphs(store, graphs), environment);
+        meters =
+                new NodeMeters(
+                        fleet,
+                        graphs,
+                        queries,
+                        operations,
+                        new DeletedGraphs(store, graphs),
+                        environment);
         volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));

@@ -72,7 +72,7 @@ public record NodeConfiguration(
     /**
      * Settings of the store.
      *
-     * @param retention how long old versions stay readable; at least a day. Empty if it is not set.
+     * @param retention of keys outside of graphs; at least a day. Empty if it is not set.
      * @param memory for blocks and writes of the store, outside the heap, in bytes
      */
     public record StoreSettings(Optional<Duration> retention, long memory) {}

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -48,7 +49,7 @@ final class NodeMeters implements AutoCloseable {
 
     private final Fleet fleet;
     private final Graphs graphs;
-private final DeletedGraphs deleted;
+    private final DeletedGraphs deleted;
     private final Queries queries;
     private final Operations operations;
     private final Clock clock;
@@ -74,8 +75,10 @@ private final DeletedGraphs deleted;
             Graphs graphs,
             Queries queries,
             Operations operations,
-            DeletedGraphs deleted, Environment environment) {
-this.deleted = deleted; this.fleet = fleet;
+            DeletedGraphs deleted,
+            Environment environment) {
+        this.deleted = deleted;
+        this.fleet = fleet;
         this.graphs = graphs;
         this.queries = queries;
         this.operations = operations;

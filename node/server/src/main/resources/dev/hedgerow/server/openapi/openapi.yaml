@@ -1611,7 +1611,7 @@ components:
       properties:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
-        retentionDays: {type: integer, description: "How long old versions stay readable"}
+        retentionDays: {type: integer, description: "How long old versions of tables, operations and tokens are kept"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -1631,7 +1631,7 @@ components:
     Commit:
       description: "One commit of a branch."
       type: object
-      required: [commit, branch, at, actor, message, counts]
+      required: [commit, branch, at, actor, message, counts, readable]
       properties:
         commit: {type: string}
         branch: {type: string}
@@ -1640,6 +1640,7 @@ components:
         actor: {type: string}
         message: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        readable: {type: boolean, description: "False if its state is older than the retention of the graph"}
     CommitPage:
       description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
       type: object
@@ -1814,6 +1815,23 @@ components:
         value: {description: "The value instead of a side"}
         actor: {type: string}
         at: {type: string, format: date-time}
+    DeletedGraph:
+      description: "A graph that can be undeleted."
+      type: object
+      required: [id, name, createdAt, deletedAt, expiresAt]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        createdAt: {type: string, format: date-time}
+        deletedAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time, description: "It is removed within an hour after this time"}
+    DeletedGraphPage:
+      description: "A page of deleted graphs. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [graphs]
+      properties:
+        graphs: {type: array, items: {$ref: "#/components/schemas/DeletedGraph"}}
+        next: {type: string}
     DeletedTag:
       description: "A deleted tag and the commit that it named."
       type: object
@@ -1858,6 +1876,14 @@ components:
         description: {type: string}
         from: {type: string}
         to: {type: string}
+    EraseNode:
+      description: "The node to erase. It is in the body, because addresses get into logs."
+      type: object
+      required: [type, key]
+      properties:
+        type: {type: string}
+        key: {type: array, items: {type: string}, description: "The values of its key as text, or its generated id"}
+      additionalProperties: false
     Feed:
       description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
       type: object
@@ -1987,6 +2013,17 @@ components:
         commit: {type: string}
         queries: {type: array, items: {$ref: "#/components/schemas/GraphQuery"}}
         next: {type: string}
+    GraphStorage:
+      description: "The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old."
+      type: object
+      required: [graph, stateBytes, historyBytes, diskBytes]
+      properties:
+        graph: {type: string}
+        retentionDays: {type: integer, description: "How long a commit stays readable after the next one; absent for ever"}
+        readableSince: {type: string, format: date-time, description: "Every state from this time on is readable; absent if the whole history is"}
+        stateBytes: {type: integer, description: "Of the current rows, indexes and logs of all branches, before compression"}
+        historyBytes: {type: integer, description: "Of older versions and deleted rows, before compression"}
+        diskBytes: {type: integer, description: "Of both on disk, approximately. This counts against the tenant's quota."}
     Group:
       description: "A Raft group."
       type: object
@@ -2578,6 +2615,12 @@ components:
         message: {type: string, maxLength: 4096}
         preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
       additionalProperties: false
+    RetainGraph:
+      description: "The new retention of a graph."
+      type: object
+      properties:
+        days: {type: integer, minimum: 1, maximum: 36500, description: "Absent to keep the whole history from now on"}
+      additionalProperties: false
     ReturnReview:
       description: "A message for the author."
       type: object
@@ -2868,6 +2911,12 @@ components:
       properties:
         tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
         next: {type: string}
+    UndeleteGraph:
+      description: "A request to undelete a graph."
+      type: object
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: the name that it had"}
+      additionalProperties: false
     Version:
       description: "The versions of the node and its parts."
       type: object

@@ -95,7 +95,7 @@ class DeletedGraphTest {
             server.towns("shop");
 
             assertThat(server.get("/v1/deleted-graphs").json().get("graphs")).hasSize(2);
-            assertThat(server.get("/v1/placements").status()).isEqualTo(200);
+
             assertThat(server.ask(secret, "GET", "/v1/deleted-graphs", null).status())
                     .isEqualTo(403);
             assertThat(server.post(graph + "/undelete", Map.of()).body()).contains("Several", id);

@@ -74,6 +74,8 @@ final class ErasureTest {
                 Map.of(
                         "conflict",
                         conflict.get("id").asString(),
+                        "digest",
+                        conflict.get("digest").asString(),
                         "take",
                         "value",
                         "value",

@@ -1,10 +1,16 @@
 package dev.hedgerow.service.access;
 
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.Quotas;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
+
 /** Limits the number of graphs of a tenant, and of those that an actor has created. */
 public record GraphQuota(Graphs graphs, Quotas quotas) {
     /** Fails with LIMIT_EXCEEDED unless there is room for one more. */
-public void check(Transaction tx, String tenant, String actor) {
+    public void check(Transaction tx, String tenant, String actor) {
         check(
                 tx,
                 graphs.counter(tenant),
@@ -27,5 +33,4 @@ public void check(Transaction tx, String tenant, String actor) {
         }
         graphs.add(tx, 0, limit);
     }
-
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.service.job;
 
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
@@ -71,7 +72,11 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
         if (request.extent() == Extent.PLACEMENT) {
             return;
         }
-        steps.run("rows", () -> new DeletedGraphs(serviceDependencies.store(), serviceDependencies.graphs()).removeRows(graph, _ -> {}));
+        steps.run(
+                "rows",
+                () ->
+                        new DeletedGraphs(serviceDependencies.store(), serviceDependencies.graphs())
+                                .removeRows(graph, _ -> {}));
         steps.run(
                 "reviews",
                 () -> {

@@ -1,8 +1,10 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -23,8 +25,8 @@ import java.util.stream.StreamSupport;
 public final class Copies {
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String BACKUP = "backup";
-private static final String FORK = "fork";
-private static final String DUMP = "dump";
+    private static final String FORK = "fork";
+    private static final String DUMP = "dump";
 
     /** Further copies of one kind are only counted. */
     private static final int LISTED_MAX = 20;
@@ -41,12 +43,13 @@ private static final String DUMP = "dump";
     public Copies(Store store, Graphs graphs) {
         this.store = store;
         sources.put(BACKUP, Copies::backups);
-sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
-sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
+        sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
+        sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(
                 "deleted graph",
                 (now, graph) ->
-                        new DeletedGraphs(store, graphs).list(now, Optional.of(graph.tenant()))
+                        new DeletedGraphs(store, graphs)
+                                .list(now, Optional.of(graph.tenant()))
                                 .map(DeletedGraphs.DeletedGraph::entry)
                                 .filter(other -> other.name().equals(graph.name()))
                                 .map(other -> "%s had the same name".formatted(other.id())));
@@ -80,13 +83,20 @@ sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
     }
 
     private static void record(Transaction tx, GraphId source, String kind, String detail) {
-        tx.putVersionstamped(SERVICE, Tuple.of("copy", source.value(), kind, Tuple.COMMIT_STAMP), Tuple.of(detail));
+        tx.putVersionstamped(
+                SERVICE,
+                Tuple.of("copy", source.value(), kind, Tuple.COMMIT_STAMP),
+                Tuple.of(detail));
     }
 
     private static Stream<String> recorded(Reader now, CatalogEntry graph, String kind) {
         KeyRange all = KeyRange.below(SERVICE, Tuple.of("copy", graph.id().value(), kind));
         return StreamSupport.stream(now.stream(all).spliterator(), false)
-                .map(row -> "%s at %s".formatted(row.tuple().string(0), row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
+                .map(row ->
+                        "%s at %s"
+                                .formatted(
+                                        row.tuple().string(0),
+                                        row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private static Stream<String> backups(Reader now, CatalogEntry graph) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;

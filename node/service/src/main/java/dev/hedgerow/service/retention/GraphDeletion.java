@@ -1,7 +1,8 @@
 package dev.hedgerow.service.retention;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.DeletedGraphs.DeletedGraph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -34,12 +35,12 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
 
     private final ServiceDependencies parts;
     private final DeletedGraphs deleted;
-private final RemoveGraph removeGraph;
+    private final RemoveGraph removeGraph;
     private final Erase erase;
 
     public GraphDeletion(ServiceDependencies parts, RemoveGraph removeGraph, Erase erase) {
         this.parts = parts;
-this.deleted = new DeletedGraphs(parts.store(), parts.graphs());
+        this.deleted = new DeletedGraphs(parts.store(), parts.graphs());
         this.removeGraph = removeGraph;
         this.erase = erase;
     }
@@ -50,20 +51,30 @@ this.deleted = new DeletedGraphs(parts.store(), parts.graphs());
     /**
      * Deletes a graph and cancels its operations. Returns the operation that frees its memory.
      *
-     * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have finished
+     * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have
+     *     finished
      */
     public OperationId delete(Transaction tx, CatalogEntry graph, Principal principal) {
         if (parts.operations().inFlight(tx, Erase.of(graph.id()))) {
-            throw HedgerowException.of(Failure.LOCKED, "An erasure of the graph '%s' has not ended: wait for it, or purge the graph".formatted(graph.name()));
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "An erasure of the graph '%s' has not ended: wait for it, or purge the graph"
+                            .formatted(graph.name()));
         }
         deleteNow(tx, graph, principal.actor());
-        return enqueue(tx, graph, RemoveGraph.Extent.MEMORY, Origin.of(principal.actor(), principal.tenant()));
+        return enqueue(
+                tx,
+                graph,
+                RemoveGraph.Extent.MEMORY,
+                Origin.of(principal.actor(), principal.tenant()));
     }
 
     /** {@link #delete} that also cancels erasures. The caller then purges the graph. */
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
         deleted.delete(tx, graph.id());
-        var _ = parts.operations().cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
+        var _ =
+                parts.operations()
+                        .cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
     }
 
     /** Deletes an empty graph permanently. */
@@ -79,7 +90,11 @@ this.deleted = new DeletedGraphs(parts.store(), parts.graphs());
     /** {@link #find} that fails with GRAPH_NOT_FOUND. */
     public CatalogEntry require(Reader reader, Principal principal, String nameOrId) {
         return find(reader, principal, nameOrId)
-                .orElseThrow(() -> HedgerowException.of(Failure.GRAPH_NOT_FOUND, "There is no deleted graph '%s'; 'hedgerow graph list --deleted' lists them".formatted(nameOrId)));
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.GRAPH_NOT_FOUND,
+                                "There is no deleted graph '%s'; 'hedgerow graph list --deleted' lists them"
+                                        .formatted(nameOrId)));
     }
 
     /** Ends a deleted graph. Garbage collection removes its versions from the files later. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
@@ -94,7 +95,8 @@ public final class GraphSizes {
     private long bytes(String tenant) {
         try (var now = store.snapshot()) {
             long bytes =
-                    new DeletedGraphs(store, graphs).list(now, Optional.of(tenant))
+                    new DeletedGraphs(store, graphs)
+                            .list(now, Optional.of(tenant))
                             .mapToLong(each -> bytes(each.entry()))
                             .sum();
             List<CatalogEntry> page = graphs.list(now, tenant, Optional.empty(), PAGE);

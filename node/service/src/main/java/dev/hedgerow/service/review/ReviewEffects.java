@@ -2,8 +2,8 @@ package dev.hedgerow.service.review;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;

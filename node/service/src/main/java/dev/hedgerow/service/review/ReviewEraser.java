@@ -48,9 +48,7 @@ public final class ReviewEraser {
                                 version.value()
                                         .flatMap(row -> ReviewStore.redacted(row, mentions.texts()))
                                         .map(row ->
-                                                tx ->
-                                                        tx.rewrite(
-                                                                version.with(Optional.of(row)))));
+                                                tx -> tx.rewrite(version.with(Optional.of(row)))));
     }
 
     private long erase(KeyRange keys, Predicate<Key> isErased) {

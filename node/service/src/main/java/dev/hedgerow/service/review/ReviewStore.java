@@ -28,10 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
 public final class ReviewStore {

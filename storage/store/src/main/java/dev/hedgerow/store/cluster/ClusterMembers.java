@@ -60,6 +60,11 @@ record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, 
         return all().stream().map(group -> group.log().roll()).toList();
     }
 
+    @Override
+    public boolean hasCopies() {
+        return groups.hasCopies();
+    }
+
     private List<GroupClient> all() {
         return IntStream.range(0, replica.state().groups())
                 .mapToObj(group -> clients.get(group, clock.deadline(TIMEOUT)))

@@ -26,6 +26,9 @@ public interface Members {
     /** {@code ReplicatedLog.roll} for all groups. */
     List<BooleanSupplier> rollLogs();
 
+    /** See {@code RaftGroups.hasCopies}. */
+    boolean hasCopies();
+
     /** For a node that runs alone. */
     static Members alone() {
         return new Members() {
@@ -49,6 +52,11 @@ public interface Members {
 
             @Override
             public void appendToAllGroups() {}
+
+            @Override
+            public boolean hasCopies() {
+                return false;
+            }
 
             @Override
             public List<BooleanSupplier> rollLogs() {

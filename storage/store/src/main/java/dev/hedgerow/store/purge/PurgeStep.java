@@ -6,8 +6,10 @@ enum PurgeStep {
     FLUSH,
     /** Collects the garbage of the ranges, and rewrites their files. */
     COMPACT,
-    /** The same without leaving a trace. Then it rolls the Raft logs. */
+    /** The same without leaving a trace. */
     CLEAN,
+    /** Waits until no copy of the store is held for another node, and rolls the Raft logs. */
+    ROLL,
     /** Deletes the Raft logs up to where the same purge has rolled them. */
     TRUNCATE
 }

@@ -130,8 +130,9 @@ final class ReplicaPurge {
                                 var _ = collector.collect(keys);
                                 compact(keys);
                             });
-            case CLEAN -> {
-                clean(request.ranges());
+            case CLEAN -> clean(request.ranges());
+            case ROLL -> {
+                awaitReaders(() -> !members.hasCopies());
                 keep(rolled, request.purge(), members.rollLogs());
             }
             case TRUNCATE -> {
@@ -173,7 +174,8 @@ final class ReplicaPurge {
             storage.check();
             if (deadline.passed(clock)) {
                 throw HedgerowException.of(
-                        Failure.LOCKED, "Queries, exports or backups still read the old data");
+                        Failure.LOCKED,
+                        "Queries, exports or copies for new members still read the old data");
             }
             // at most half of the time goes into attempts
             clock.sleep(PAUSE.plusNanos(clock.nanos() - begun));

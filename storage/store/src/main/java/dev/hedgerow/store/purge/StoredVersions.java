@@ -129,6 +129,11 @@ public final class StoredVersions implements Store.Versions {
     }
 
     private boolean truncate(long purge, List<InstanceId> others, Consumer<String> waiting) {
+        // every copy from before the cleaning ends before this entry
+        members.appendToAllGroups();
+        if (!onAll(new StepRequest(purge, PurgeStep.ROLL, List.of()), others, waiting)) {
+            return false;
+        }
         // the position of a store must be after the end of the rolled logs
         members.appendToAllGroups();
         return onAll(new StepRequest(purge, PurgeStep.FLUSH, List.of()), others, waiting)

@@ -194,7 +194,9 @@ final class ScopesTest {
                         tx.rewrite(
                                 new Store.Version(
                                         SPACE.key("b", 1),
-                                        written, written, Optional.of(Tuple.of(7).encode())));
+                                        written,
+                                        written,
+                                        Optional.of(Tuple.of(7).encode())));
                     });
             var waits = new ArrayList<String>();
             var _ =
