@@ -27,6 +27,7 @@ from .models import (
     Release,
     Resolution,
     Schema,
+    SchemaPlan,
     Tag,
 )
 from .operation import Operation, await_written, operation_of
@@ -433,17 +434,33 @@ class Graph:
         """Reads the graph into memory, so that the first query does not have to."""
         return operation_of(self._transport, self._post("warm", None, key))
 
+    def plan_schema(
+        self, schema: str | os.PathLike[str], *, at: str = "main", allow_data_loss: bool = False
+    ) -> SchemaPlan:
+        """The steps that ``apply_schema`` would make, and the rows that prevent them."""
+        body = {**schema_text(schema), "on": at, "allowDataLoss": allow_data_loss}
+        call = Call("POST", self._path("schema", "plan"), body=body)
+        return build(SchemaPlan, self._transport.json(call))
+
     def apply_schema(
-        self, schema: str | os.PathLike[str], *, at: str = "main", key: str | None = None
+        self,
+        schema: str | os.PathLike[str],
+        *,
+        at: str = "main",
+        allow_data_loss: bool = False,
+        key: str | None = None,
     ) -> Operation | None:
         """Migrates a branch to a schema. ``None`` if nothing changes.
 
         Args:
             schema: The path of a ``.pg`` file, or a text in the schema language.
             at: The branch.
+            allow_data_loss: Erases what it drops from all history. A second operation does that;
+                ``output["erasure"]`` is its id.
             key: The idempotency key.
         """
-        plan = self._post("schema/apply", {**schema_text(schema), "on": at}, key)
+        body = {**schema_text(schema), "on": at, "allowDataLoss": allow_data_loss}
+        plan = self._post("schema/apply", body, key)
         return operation_of(self._transport, plan["operation"]) if plan.get("operation") else None
 
     def storage(self) -> GraphStorage:

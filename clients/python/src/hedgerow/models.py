@@ -507,6 +507,32 @@ class Schema:
 
 
 @dataclass(frozen=True, slots=True)
+class SchemaStep:
+    """One step of a schema change, and the number of rows that it reads, rewrites or hides.
+
+    ``category`` is ``additive``, ``checked``, ``converting``, ``soft drop`` or ``hard drop``.
+    ``complete`` is
+    false if there were too many rows to search all for obstacles.
+    """
+
+    step: str
+    category: str
+    rows: int
+    obstacles: int
+    complete: bool
+
+
+@dataclass(frozen=True, slots=True)
+class SchemaPlan:
+    """What a schema change would do. ``refusals`` are the first rows that prevent each step."""
+
+    version: int
+    result: int
+    details: tuple[SchemaStep, ...]
+    refusals: tuple[Violation, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Progress:
     """The progress of the running step. A total of 0 is unknown."""
 

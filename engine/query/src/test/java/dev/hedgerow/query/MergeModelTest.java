@@ -1,7 +1,16 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.query.ModelMerge.base;
+import static dev.hedgerow.query.ModelMerge.best;
+import static dev.hedgerow.query.ModelMerge.conflicts;
+import static dev.hedgerow.query.ModelMerge.dispute;
+import static dev.hedgerow.query.ModelMerge.lost;
+import static dev.hedgerow.query.ModelMerge.merged;
+import static dev.hedgerow.query.ModelMerge.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -16,25 +25,28 @@ import dev.hedgerow.graph.MergeOutcome.UpToDate;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.ModelMerge.Version;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,9 +57,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,17 +66,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
  * recursive strategy. Between writes and merges, branches are deleted, created again and forked
- * from earlier commits, schemas change, releases are pinned, and the retention passes. The model
- * forgets nothing, so none of this may change the result of a merge.
+ * from earlier commits, schemas change in every direction, earlier states are restored, commits are
+ * tagged, reverted and cherry-picked, releases are pinned, and the retention passes. The model
+ * forgets nothing, so none of this may change the result of a merge. At the end, a dump and a fork
+ * have the same states.
  */
 class MergeModelTest {
     private static final int ROWS = 5;
     private static final int BRANCHES = 5;
     private static final int STEPS = 70;
-    private static final Object UNSETTLED = "unsettled";
-
-    /** Properties that branches add on their own, in any order. */
-    private static final Map<String, String> ADDED = Map.of("c", "I64 @default(1)", "d", "I64?");
 
     @TempDir private Path folder;
 
@@ -79,6 +88,7 @@ class MergeModelTest {
         var options = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
         int merged = 0;
         int refused = 0;
+        var seen = new TreeSet<String>();
         for (int play = 0; play < Scale.of(600, 60); play++) {
             var environment = Environment.system();
             var disk = new MemoryDisk(environment.clock());
@@ -88,69 +98,44 @@ class MergeModelTest {
                 run.play();
                 merged += run.merged;
                 refused += run.refused;
+                seen.addAll(run.seen);
             }
         }
         assertThat(merged).as("seed %d", seed).isGreaterThan(100);
         assertThat(refused).as("seed %d", seed).isGreaterThan(20);
-    }
-
-    private static String schema(Collection<String> added) {
-        return added.stream()
-                .map(name -> name + ": " + ADDED.get(name))
-                .collect(
-                        Collectors.joining(
-                                " ", "node P { name: String @key a: I64? b: I64? ", " }"));
-    }
-
-    /**
-     * A commit of the model.
-     *
-     * @param rows by key, with their values by property; also defaults of properties not yet added
-     * @param added the added properties of its schema
-     */
-    private record Version(
-            int number,
-            CommitTimestamp commit,
-            List<Version> parents,
-            Map<String, Map<String, Object>> rows,
-            Set<String> added) {
-        Set<Version> reach() {
-            var reach = new HashSet<Version>();
-            var open = new ArrayList<>(List.of(this));
-            while (!open.isEmpty()) {
-                Version next = open.removeLast();
-                if (reach.add(next)) {
-                    open.addAll(next.parents());
-                }
-            }
-            return reach;
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Version version && version.number == number;
-        }
-
-        @Override
-        public int hashCode() {
-            return number;
-        }
+        assertThat(seen)
+                .as("seed %d", seed)
+                .contains(
+                        "checked",
+                        "converting",
+                        "soft drop",
+                        "obstacle",
+                        "dropped write",
+                        "converted side",
+                        "revert",
+                        "cherry-pick",
+                        "revert of a schema",
+                        "merged tag");
     }
 
     /** The same commits in the graph and in the model. */
     private static final class GraphAndModel {
         private final Store store;
+        private final Graphs graphs;
         private final Graph graph;
         private final Queries queries;
         private final Random random;
         private final String context;
         private final Map<String, Version> heads = new TreeMap<>();
+        private final Map<String, Version> tags = new TreeMap<>();
         private final Map<String, String> parents = new TreeMap<>();
 
         /** The release of each branch, after its predecessor. */
         private final Map<String, List<Version>> releases = new TreeMap<>();
 
         private final List<String> story = new ArrayList<>();
+        private final Set<String> seen = new HashSet<>();
+        private final boolean evolves;
         private int versions;
         private int merged;
         private int refused;
@@ -160,13 +145,19 @@ class MergeModelTest {
 
         private boolean forkedEarlier;
 
+        /** A revert can drop a property, so the schema then changes in both directions. */
+        private boolean picked;
+
         GraphAndModel(Store store, LoadRequest.Limits limits, Random random, String context) {
             this.store = store;
             this.random = random;
             this.context = context;
+            evolves = random.nextInt(3) > 0;
             var environment = Environment.system();
-            var graphs = new Graphs(store, environment, limits);
-            graph = graphs.create(new CreateGraph("t", "g", schema(Set.of()), "g.pg", "ann"));
+            graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
+            graph =
+                    graphs.create(
+                            new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
             store.transact(tx -> {
                 Store.Scope.find(tx, graph.keys())
                         .orElseThrow()
@@ -175,15 +166,19 @@ class MergeModelTest {
             });
             var operations = new Operations(store, environment);
             queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
-            commit("main", List.of(), Map.of(), Set.of());
+            commit("main", List.of(), Map.of());
         }
 
         private void commit(
-                String branch,
-                List<Version> parents,
-                Map<String, Map<String, Object>> rows,
-                Set<String> added) {
-            heads.put(branch, new Version(versions++, graph.head(branch), parents, rows, added));
+                String branch, List<Version> parents, Map<String, Map<String, Object>> rows) {
+            heads.put(
+                    branch,
+                    new Version(
+                            versions++,
+                            graph.head(branch),
+                            parents,
+                            rows,
+                            ModelSchema.of(graph.schema(branch), graph)));
         }
 
         void play() {
@@ -191,17 +186,30 @@ class MergeModelTest {
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
-                    switch (random.nextInt(24)) {
+                    switch (random.nextInt(-5, evolves ? 28 : 24)) {
+                        case -5 -> tag("t" + random.nextInt(3), branch);
+                        case -4, -3 -> pick(MergeRequest.Source.REVERT, branch, branch);
+                        case -2, -1 -> pick(MergeRequest.Source.CHERRY_PICK, one(), branch);
                         case 0, 1, 2 -> fork("b" + random.nextInt(BRANCHES), branch);
                         case 3, 4 -> delete(branch);
-                        case 5 -> addProperty(branch);
+                        case 5 ->
+                                change(
+                                        branch,
+                                        head(branch)
+                                                .schema()
+                                                .with(random.nextBoolean() ? "c" : "d"));
+                        case 24, 25, 26 -> change(branch, head(branch).schema().changed(random));
+                        case 27 -> restore(branch);
                         case 6 -> release(branch);
                         case 7 -> collect(forgets);
                         case 8, 9, 10, 11, 12, 13, 14, 15 -> merge(one(), branch);
-                        default -> write(branch);
+                        default -> write(branch, Optional.empty());
                     }
                 }
                 heads.keySet().forEach(this::check);
+                heads.keySet().forEach(this::checkHistory);
+                tags.forEach(this::checkTag);
+                checkCopies();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(context + "\n" + String.join("\n", story), e);
             }
@@ -247,6 +255,84 @@ class MergeModelTest {
             check(name);
         }
 
+        /** Creates the tag. If it exists, it is merged into the branch or deleted. */
+        private void tag(String name, String branch) {
+            Version tagged = tags.get(name);
+            if (tagged == null) {
+                story.add("tag %s as %s".formatted(branch, name));
+                var request = CreateBranch.of(name, "ann").from(new ViewAddress.Head(branch));
+                store.transact(tx -> {
+                    graph.createTag(tx, request, "", Branch.Quota.NONE);
+                    return name;
+                });
+                tags.put(name, head(branch));
+                return;
+            }
+            checkTag(name, tagged);
+            if (random.nextBoolean()) {
+                seen.add("merged tag");
+                merge(name, tagged, branch);
+            } else {
+                story.add("delete " + name);
+                store.transact(tx -> graph.deleteTag(tx, name));
+                graph.purgeDeletedBranches();
+                tags.remove(name);
+            }
+        }
+
+        private void checkTag(String name, Version tagged) {
+            assertThat(graph.tag(name).commit()).isEqualTo(tagged.commit());
+            checkStored(new ViewAddress.Head(name), tagged);
+            checkRead(new ViewAddress.Head(name), tagged);
+        }
+
+        private void checkCopies() {
+            var dump = new ByteArrayOutputStream();
+            graphs.dump(
+                    graph,
+                    List.of(),
+                    line -> {
+                        dump.writeBytes(line);
+                        dump.write('\n');
+                    });
+            Graph copy =
+                    publish(
+                            "copy",
+                            graphs.stageDump(
+                                    new ByteArrayInputStream(dump.toByteArray()), List.of()));
+            if (collected) {
+                var _ = store.collect();
+            }
+            Stream.of(heads, tags)
+                    .forEach(named ->
+                            named.forEach((name, version) ->
+                                    checkStored(copy, new ViewAddress.Head(name), version)));
+            for (Version each = head(one());
+                    !collected && !each.parents().isEmpty();
+                    each = each.parents().getFirst()) {
+                checkStored(copy, new ViewAddress.AtCommit(each.commit()), each);
+            }
+            String forked = one();
+            Graph fork =
+                    publish("fork", graphs.stageFork(graph, new ViewAddress.Head(forked), _ -> {}));
+            assertThat(
+                            queries.run(
+                                            fork,
+                                            ViewAddress.MAIN,
+                                            request(
+                                                    "MATCH (p:P) RETURN properties(p) ORDER BY p.name"))
+                                    .rows())
+                    .<Object>map(row -> row.getFirst())
+                    .isEqualTo(visible(head(forked)));
+        }
+
+        private Graph publish(String name, Graphs.Staged staged) {
+            try (staged) {
+                return graphs.open(
+                        store.transact(tx -> graphs.publish(tx, staged, "t", name, "ann")));
+            }
+        }
+
         private void delete(String branch) {
             if (!branch.equals("main") && !parents.containsValue(branch)) {
                 story.add("delete " + branch);
@@ -258,16 +344,91 @@ class MergeModelTest {
             }
         }
 
-        private void addProperty(String branch) {
-            Version head = head(branch);
-            var added = new TreeSet<>(head.added());
-            if (added.add(random.nextBoolean() ? "c" : "d")) {
-                story.add("%s has the properties %s".formatted(branch, added));
-                Schema schema = Schemas.parse("g.pg", schema(added));
-                store.transact(
-                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
-                commit(branch, List.of(head), head.rows(), added);
+        /** Sometimes the branch is written and forked while its rows are checked or converted. */
+        private void change(String branch, ModelSchema wanted) {
+            story.add("%s (%d) gets %s".formatted(branch, versions, wanted.text()));
+            Schema schema = Schemas.parse("g.pg", wanted.text());
+            var plan = graph.planSchema(branch, schema, Long.MAX_VALUE).steps();
+            var change =
+                    store.transact(
+                            tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+            if (!change.changed()) {
+                return;
             }
+            ModelSchema next = ModelSchema.of(graph.schema(change.version()), graph);
+            assertThat(plan.stream().allMatch(step -> step.obstacles() == 0))
+                    .as("%s", plan)
+                    .isEqualTo(next.allows(migrated(head(branch), next).values()));
+            boolean isPending = graph.schema(branch).version() != change.version();
+            var calls = new int[1];
+            try {
+                graph.completeSchema(
+                        branch,
+                        change.version(),
+                        "ann",
+                        (_, _) -> {
+                            if (isPending && calls[0]++ < 2 && random.nextBoolean()) {
+                                interfere(branch, next);
+                            }
+                        });
+            } catch (HedgerowException e) {
+                assertThat(e.failure()).isEqualTo(Failure.SCHEMA_INVALID);
+                assertThat(next.allows(migrated(head(branch), next).values()))
+                        .as("%s", e)
+                        .isFalse();
+                graph.abandonSchema(branch, change.version());
+                seen.add("obstacle");
+                check(branch);
+                return;
+            }
+            graph.dropIndexEntries(branch, change.dropped());
+            graph.fillIndexes(branch, _ -> {});
+            plan.forEach(step -> seen.add(step.step().category().toString()));
+            commit(branch, List.of(head(branch)), migrated(head(branch), next));
+            assertThat(next.allows(head(branch).rows().values())).isTrue();
+            check(branch);
+        }
+
+        private static Map<String, Map<String, Object>> migrated(
+                Version version, ModelSchema next) {
+            return version.rowsIn(
+                    new ModelSchema(version.schema().type(), next.textKey(), next.columns()));
+        }
+
+        private void interfere(String branch, ModelSchema pending) {
+            if (random.nextInt(3) == 0) {
+                fork("b" + random.nextInt(BRANCHES), branch);
+            } else if (pending.type() == head(branch).schema().type()) {
+                write(branch, Optional.of(pending));
+            }
+        }
+
+        private void restore(String branch) {
+            Version head = head(branch);
+            Version earlier = head;
+            while (random.nextInt(4) > 0 && !earlier.parents().isEmpty()) {
+                earlier = earlier.parents().getFirst();
+            }
+            if (collected) {
+                return;
+            }
+            story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
+            var request =
+                    new RestoreRequest(
+                            branch,
+                            new ViewAddress.AtCommit(earlier.commit()),
+                            Optional.empty(),
+                            "",
+                            "ann",
+                            Optional.empty());
+            if (!graph.restore(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+                graph.fillIndexes(branch, _ -> {});
+                ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
+                assertThat(earlier.schema().columns()).allMatch(restored::has);
+                commit(branch, List.of(head), earlier.rowsIn(restored));
+            }
+            assertThat(head(branch).rows()).isEqualTo(earlier.rowsIn(head(branch).schema()));
+            check(branch);
         }
 
         private void release(String branch) {
@@ -294,34 +455,72 @@ class MergeModelTest {
         }
 
         /** Writes with Cypher, which begins at the head and its schema whatever is released. */
-        private void write(String branch) {
+        private void write(String branch, Optional<ModelSchema> pending) {
             Version head = head(branch);
+            ModelSchema schema = head.schema();
             var rows = new TreeMap<>(head.rows());
-            String name = "p" + random.nextInt(ROWS);
+            String name = Integer.toString(random.nextInt(ROWS));
             String key = "P[" + name + "]";
             Map<String, Object> before = rows.get(key);
-            String cypher;
-            if (before != null && random.nextInt(4) == 0) {
-                cypher = "MATCH (p:P {name: '%s'}) DELETE p".formatted(name);
+            var after = new TreeMap<String, Object>(before == null ? Map.of() : before);
+            String cypher = "MERGE (p:P {name: %s})".formatted(literal(schema.key(name)));
+            boolean deletes = before != null && random.nextInt(4) == 0;
+            if (deletes) {
+                cypher += " DELETE p";
                 rows.remove(key);
             } else {
-                var properties = new ArrayList<>(List.of("a", "b"));
-                properties.addAll(head.added());
-                String property = properties.get(random.nextInt(properties.size()));
-                long value = random.nextInt(4);
-                cypher = "MERGE (p:P {name: '%s'}) SET p.%s = %d".formatted(name, property, value);
-                var after =
-                        new TreeMap<String, Object>(
-                                before == null ? Map.of("name", name, "c", 1L) : before);
-                after.put(property, value);
+                int chosen = random.nextInt(Math.max(1, schema.columns().size()));
+                for (ModelSchema.Column column : schema.columns()) {
+                    if (schema.columns().indexOf(column) == chosen
+                            || (before == null
+                                    && (column.required() || column.name().equals("c")))) {
+                        Object value =
+                                column.text() && random.nextInt(8) == 0
+                                        ? "x"
+                                        : column.value(random.nextInt(4));
+                        cypher += " SET p.%s = %s".formatted(column.name(), literal(value));
+                        after.put(column.name(), value);
+                    }
+                }
                 rows.put(key, after);
             }
             story.add("%s (%d): %s".formatted(branch, versions, cypher));
             var author = new WriteAccess.Author("ann", "", Optional.empty());
-            var _ = queries.run(graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
-            if (!rows.equals(head.rows())) {
-                commit(branch, List.of(head), rows, head.added());
+            try {
+                var _ =
+                        queries.run(
+                                graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
+            } catch (HedgerowException e) {
+                var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
+                assertThat(
+                                schema.allows(rows.values())
+                                        && pending.stream()
+                                                .allMatch(next ->
+                                                        next.allows(
+                                                                refusedState
+                                                                        .rowsIn(next)
+                                                                        .values())))
+                        .as("%s", e)
+                        .isFalse();
+                return;
             }
+            assertThat(schema.allows(rows.values())).isTrue();
+            if (!rows.equals(head.rows())) {
+                commit(branch, List.of(head), rows);
+                if (!deletes) {
+                    pending.ifPresent(next ->
+                            assertThat(
+                                            next.allows(
+                                                    List.of(
+                                                            schema.convert(
+                                                                    after, next, _ -> false))))
+                                    .isTrue());
+                }
+            }
+        }
+
+        private static String literal(Object value) {
+            return value instanceof String ? "'" + value + "'" : value.toString();
         }
 
         private static QueryRequest request(String cypher) {
@@ -332,199 +531,201 @@ class MergeModelTest {
         /** The store has the head of the branch, and Cypher reads its release. */
         private void check(String branch) {
             var address = new ViewAddress.Head(branch);
-            var stored = new ArrayList<Object>();
-            try (GraphView view = graph.view(address)) {
-                assertThat(view.schema().version()).isEqualTo(graph.schema(branch).version());
-                for (Node node : view.nodes(view.schema().node("P").orElseThrow())) {
+            checkStored(address, head(branch));
+            checkRead(address, releases.getOrDefault(branch, List.of(head(branch))).getLast());
+        }
+
+        /**
+         * Every readable commit has its own schema and rows, from whichever version it is derived.
+         */
+        private void checkHistory(String branch) {
+            var commits = new ArrayList<>(List.of(head(branch)));
+            while (!commits.getLast().parents().isEmpty()) {
+                commits.add(commits.getLast().parents().getFirst());
+            }
+            Collections.shuffle(commits, random);
+            for (Version each : commits) {
+                if (!store.oldestReadable().isAfter(each.commit())) {
+                    var address = new ViewAddress.AtCommit(each.commit());
+                    checkStored(address, each);
+                    checkRead(address, each);
+                }
+            }
+        }
+
+        private void checkStored(ViewAddress address, Version version) {
+            checkStored(graph, address, version);
+        }
+
+        private static void checkStored(Graph of, ViewAddress address, Version version) {
+            try (GraphView view = of.view(address)) {
+                assertThat(ModelSchema.of(view.schema(), of)).isEqualTo(version.schema());
+                NodeType type = view.schema().node("P").orElseThrow();
+                var stored = new ArrayList<Object>();
+                for (Node node : view.nodes(type)) {
                     var values = new HashMap<>(node.properties());
+                    // through an index, if there is one
+                    assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
                     values.values().removeIf(Objects::isNull);
                     stored.add(values);
                 }
-                assertThat(view.schema().node("P").orElseThrow().properties())
-                        .hasSize(3 + head(branch).added().size());
+                assertThat(stored)
+                        .as("%s", address)
+                        .isEqualTo(visible(version))
+                        .hasSize((int) view.count(type));
             }
-            assertThat(stored).as(branch).isEqualTo(visible(head(branch)));
-            Version released = releases.getOrDefault(branch, List.of(head(branch))).getLast();
+        }
+
+        private void checkRead(ViewAddress address, Version version) {
             var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
             assertThat(queries.run(graph, address, read).rows())
-                    .as("readers of " + branch)
+                    .as("readers of %s", address)
                     .<Object>map(row -> row.getFirst())
-                    .isEqualTo(visible(released));
+                    .isEqualTo(visible(version));
         }
 
         private static List<Map<String, Object>> visible(Version version) {
             var rows = new ArrayList<Map<String, Object>>();
-            for (Map<String, Object> row : version.rows().values()) {
-                var values = new HashMap<>(row);
-                values.keySet()
-                        .removeIf(
-                                name -> ADDED.containsKey(name) && !version.added().contains(name));
-                rows.add(values);
-            }
+            new TreeMap<>(version.rows())
+                    .forEach((key, row) -> {
+                        rows.add(new HashMap<>(row));
+                        rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
+                    });
             return rows;
         }
 
         private void merge(String from, String into) {
-            if (from.equals(into)) {
+            if (!from.equals(into)) {
+                merge(from, head(from), into);
+            }
+        }
+
+        private void merge(String from, Version theirs, String into) {
+            story.add("merge %s into %s (%d)".formatted(from, into, versions));
+            Version ours = head(into);
+            merge(
+                    MergeRequest.of(from, into, "ann"),
+                    theirs,
+                    schema -> base(ours.reach(), theirs.reach(), schema));
+        }
+
+        /** Reverts or repeats a commit in the log of a branch. */
+        private void pick(MergeRequest.Source source, String from, String into) {
+            Version commit = head(from);
+            while (random.nextInt(3) > 0 && !commit.parents().isEmpty()) {
+                commit = commit.parents().getFirst();
+            }
+            if (collected || commit.parents().isEmpty()) {
                 return;
             }
+            story.add("%s %d on %s (%d)".formatted(source.verb(), commit.number(), into, versions));
+            boolean reverts = source == MergeRequest.Source.REVERT;
+            Version before = commit.parents().getFirst();
             Version ours = head(into);
-            Version theirs = head(from);
-            var rows = merged(base(ours.reach(), theirs.reach()), ours.rows(), theirs.rows());
-            story.add("merge %s into %s (%d): %s".formatted(from, into, versions, conflicts(rows)));
+            merge(
+                    MergeRequest.of(commit.commit().toString(), into, "ann").source(source),
+                    reverts ? before : commit,
+                    (reverts ? commit : before)::rowsIn);
+            if (!head(into).equals(ours)) {
+                seen.add(
+                        source.verb()
+                                + (head(into).schema().equals(ours.schema())
+                                        ? ""
+                                        : " of a schema"));
+            }
+            if (reverts && commit.equals(ours) && !head(into).equals(ours)) {
+                assertThat(head(into).schema().columns())
+                        .hasSameElementsAs(before.schema().columns());
+                assertThat(head(into).rows()).isEqualTo(before.rows());
+            }
+        }
+
+        /**
+         * @param base its rows in a schema
+         */
+        private void merge(
+                MergeRequest asked,
+                Version theirs,
+                Function<ModelSchema, Map<String, Map<String, Object>>> base) {
+            String into = asked.into();
+            Version ours = head(into);
+            boolean isPick = asked.source() != MergeRequest.Source.BRANCH;
+            picked |= isPick;
             MergePreview preview;
             try {
-                preview = graph.previewMerge(from, into);
+                preview = graph.previewMerge(asked, MergePreview.Page.FIRST);
             } catch (HedgerowException e) {
                 // a fork from the past can have a base that nothing has protected
-                if (e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier) {
+                if ((e.failure() == Failure.HISTORY_GONE && collected && forkedEarlier)
+                        || ((evolves || picked)
+                                && String.valueOf(e.getMessage())
+                                        .matches(".*(' both |builds on a schema).*"))) {
                     return;
                 }
                 throw e;
             }
-            List<String> found = preview.conflicts().stream().map(MergeConflict::id).toList();
+            ModelSchema schema = ModelSchema.of(preview.schema(), graph);
+            var rows = merged(base.apply(schema), ours.rowsIn(schema), theirs.rowsIn(schema));
+            Set<String> lostHere = lost(ours, base.apply(ours.schema()), schema);
+            Set<String> lostThere = lost(theirs, base.apply(theirs.schema()), schema);
+            var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());
             if (collected && best(ours.reach(), theirs.reach()).size() > 1) {
+                if (evolves || picked) {
+                    return;
+                }
                 // the base of several bases can be gone: then what they dispute is a conflict
                 preview.conflicts().forEach(conflict -> dispute(rows, conflict));
             }
-            assertThat(found).containsExactlyInAnyOrderElementsOf(conflicts(rows));
-            var request = MergeRequest.of(from, into, "ann");
-            MergeOutcome outcome = graph.merge(request);
+            assertThat(found)
+                    .hasSameElementsAs(
+                            Stream.of(conflicts(rows), lostHere, lostThere)
+                                    .flatMap(Set::stream)
+                                    .toList());
+            MergeRequest request = asked;
+            boolean take = random.nextBoolean();
             if (!found.isEmpty()) {
                 refused++;
-                assertThat(outcome).isInstanceOf(Conflicts.class);
-                boolean take = random.nextBoolean();
-                story.add("settled by " + (take ? "theirs" : "ours"));
-                outcome =
-                        graph.merge(
-                                request.otherwise(
-                                        take
-                                                ? new MergeRequest.Resolution.Theirs()
-                                                : new MergeRequest.Resolution.Ours()));
-                settle(rows, take ? theirs.rows() : ours.rows());
+                assertThat(graph.merge(request)).isInstanceOf(Conflicts.class);
+                story.add(found + " settled by " + (take ? "theirs" : "ours"));
+                request =
+                        request.otherwise(
+                                take
+                                        ? new MergeRequest.Resolution.Theirs()
+                                        : new MergeRequest.Resolution.Ours());
+                settle(rows, (take ? theirs : ours).rowsIn(schema));
             }
-            assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
-            if (outcome instanceof Merged) {
-                merged++;
-                var added = new TreeSet<>(ours.added());
-                added.addAll(theirs.added());
-                commit(into, List.of(ours, theirs), rows, added);
+            if (!lostHere.isEmpty() || !lostThere.isEmpty()) {
+                seen.add("dropped write");
             }
-            assertThat(head(into).rows()).isEqualTo(rows);
+            if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
+                merge(request, isPick ? List.of(ours) : List.of(ours, theirs), rows);
+            } else {
+                assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
+            }
             check(into);
         }
 
-        private static void dispute(Map<String, Map<String, Object>> rows, MergeConflict conflict) {
-            rows.computeIfAbsent(conflict.entity().toString(), _ -> new TreeMap<>())
-                    .put(conflict.property().orElse(""), UNSETTLED);
-        }
-
-        private static Set<String> conflicts(Map<String, Map<String, Object>> rows) {
-            var conflicts = new TreeSet<String>();
-            rows.forEach((key, row) ->
-                    row.forEach((property, value) -> {
-                        if (value.equals(UNSETTLED)) {
-                            conflicts.add(property.isEmpty() ? key : key + "." + property);
-                        }
-                    }));
-            return conflicts;
-        }
-
-        private static void settle(
-                Map<String, Map<String, Object>> rows, Map<String, Map<String, Object>> side) {
-            for (String key : List.copyOf(rows.keySet())) {
-                Map<String, Object> row = Objects.requireNonNull(rows.get(key));
-                Map<String, Object> requested = side.get(key);
-                if (row.containsKey("")) {
-                    if (requested == null) {
-                        rows.remove(key);
-                    } else {
-                        rows.put(key, requested);
-                    }
-                    continue;
-                }
-                for (String property : List.copyOf(row.keySet())) {
-                    if (Objects.equals(row.get(property), UNSETTLED)) {
-                        Object value = requested == null ? null : requested.get(property);
-                        if (value == null) {
-                            row.remove(property);
-                        } else {
-                            row.put(property, value);
-                        }
+        private void merge(
+                MergeRequest request, List<Version> sides, Map<String, Map<String, Object>> rows) {
+            String into = request.into();
+            MergeOutcome outcome = graph.merge(request);
+            assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
+            if (outcome instanceof Merged) {
+                merged++;
+                graph.fillIndexes(into, _ -> {});
+                commit(into, sides, rows);
+                for (ModelSchema.Column column : head(into).schema().columns()) {
+                    if (column.source() != null
+                            && !sides.stream().allMatch(side -> side.schema().has(column))) {
+                        seen.add("converted side");
                     }
                 }
+                if (!evolves && !picked) {
+                    sides.forEach(side ->
+                            assertThat(side.schema().columns()).allMatch(head(into).schema()::has));
+                }
             }
-        }
-
-        /** The best common ancestors of two sets of commits, newest first. */
-        private static List<Version> best(Set<Version> one, Set<Version> other) {
-            var common = new HashSet<>(one);
-            common.retainAll(other);
-            var best = new HashSet<>(common);
-            common.forEach(version -> version.parents().forEach(best::remove));
-            return best.stream()
-                    .sorted(Comparator.comparingInt(Version::number).reversed())
-                    .toList();
-        }
-
-        /** The best common ancestors, merged with each other. */
-        private static Map<String, Map<String, Object>> base(Set<Version> one, Set<Version> other) {
-            List<Version> best = best(one, other);
-            Map<String, Map<String, Object>> rows = best.getFirst().rows();
-            Set<Version> reach = best.getFirst().reach();
-            for (Version next : best.subList(1, best.size())) {
-                rows = merged(base(reach, next.reach()), rows, next.rows());
-                reach = new HashSet<>(reach);
-                reach.addAll(next.reach());
-            }
-            return rows;
-        }
-
-        private static Map<String, Map<String, Object>> merged(
-                Map<String, Map<String, Object>> base,
-                Map<String, Map<String, Object>> ours,
-                Map<String, Map<String, Object>> theirs) {
-            var merged = new TreeMap<String, Map<String, Object>>();
-            Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
-                    .forEach(key -> {
-                        var row = mergedRow(base.get(key), ours.get(key), theirs.get(key));
-                        if (row != null) {
-                            merged.put(key, new TreeMap<>(row));
-                        }
-                    });
-            return merged;
-        }
-
-        private static @Nullable Map<String, Object> mergedRow(
-                @Nullable Map<String, Object> base,
-                @Nullable Map<String, Object> ours,
-                @Nullable Map<String, Object> theirs) {
-            if (Objects.equals(ours, theirs) || Objects.equals(theirs, base)) {
-                return ours;
-            }
-            if (Objects.equals(ours, base)) {
-                return theirs;
-            }
-            if (ours == null || theirs == null) {
-                var row = new TreeMap<String, Object>(ours == null ? theirs : ours);
-                row.put("", UNSETTLED);
-                return row;
-            }
-            var row = new TreeMap<String, Object>();
-            Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
-                    .forEach(property -> {
-                        Object before = base == null ? null : base.get(property);
-                        Object our = ours.get(property);
-                        Object their = theirs.get(property);
-                        Object value =
-                                Objects.equals(our, their) || Objects.equals(their, before)
-                                        ? our
-                                        : Objects.equals(our, before) ? their : UNSETTLED;
-                        if (value != null) {
-                            row.put(property, value);
-                        }
-                    });
-            return row;
+            assertThat(head(into).rows()).isEqualTo(rows);
         }
     }
 }

@@ -37,6 +37,32 @@ public final class Erasure {
     }
 
     /**
+     * Plans the erasure of the types and properties that a schema change drops, with their values
+     * from before conversions and changes of the key.
+     *
+     * @return a description; empty if the steps drop nothing
+     * @throws HedgerowException SCHEMA_INVALID with the {@link #obstacles}
+     */
+    public Optional<String> plan(Transaction tx, String branch, List<SchemaStep> steps) {
+        return eraser.plan(tx, branch, steps);
+    }
+
+    /** Why such an erasure is refused: other branches have the values, or they were a key. */
+    public List<Violation> obstacles(Reader reader, String branch, List<SchemaStep> steps) {
+        return eraser.obstacles(reader, branch, steps);
+    }
+
+    /**
+     * Must succeed once before {@link #run}.
+     *
+     * @throws HedgerowException SCHEMA_INVALID if a branch has the dropped parts, for example because
+     *     the schema change has failed
+     */
+    public void check(Reader reader) {
+        eraser.check(reader);
+    }
+
+    /**
      * Erases rows, index entries and log entries. A node is first deleted from each branch by an
      * ordinary commit.
      *

@@ -107,15 +107,19 @@ public record LoadRequest(
     }
 
     /**
-     * The effect that a load or restore would have now.
-     *
-     * @param head the newest commit of the branch
-     * @param counts what it would change
-     * @param changes the first {@link MergePreview#CHANGES_MAX} changes
-     */
-    public record Preview(CommitTimestamp head, Counts counts, List<Change> changes) {
-        public Preview {
-            changes = List.copyOf(changes);
+ * The effect that a load or restore would have now.
+ *
+ * @param head the newest commit of the branch
+ * @param counts what it would change
+ * @param changes the first {@link MergePreview#CHANGES_MAX} changes
+ * @param schema what a restore changes in the schema
+ */
+public record Preview(CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
+    public Preview(CommitTimestamp head, Counts counts, List<Change> changes) { this(head, counts, changes, List.of()); }
+
+    public Preview {
+        schema = List.copyOf(schema);
+changes = List.copyOf(changes);
         }
     }
 }

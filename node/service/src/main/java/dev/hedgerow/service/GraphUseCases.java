@@ -216,13 +216,8 @@ public final class GraphUseCases {
     /** Authorizes a dump. The result writes it to a consumer of lines. */
     public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
-        serviceDependencies
-                .store()
-                .transact(tx -> {
-                    Copies.recordDump(tx, open.id(), principal.actor());
-                    return graph;
-                });
-        return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
+        Copies.recordDump(serviceDependencies.store(), open.id(), principal.actor());
+return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
     }
 
     /**

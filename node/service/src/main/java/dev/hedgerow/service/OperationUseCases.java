@@ -194,7 +194,9 @@ public final class OperationUseCases {
 
     private void checkStart(Principal principal, String action, Operation operation) {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
-        if (schema.isPresent()) {
+        if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
+authorizer.checkErasure(principal, action);
+} else if (schema.isPresent()) {
             var _ =
                     authorizer.change(
                             principal, action, schema.get().graph(), schema.get().branch());

@@ -177,7 +177,7 @@ public final class StorageUseCases {
                             authorizer.graph(
                                     tx, principal, AccessLevel.ADMINISTER, "erase a node", graph);
 
-                    authorizer.checkBranch(principal, "erase a node", Branch.MAIN);
+                    authorizer.checkErasure(principal, "erase a node");
                     String id = new Ids(serviceDependencies.environment()).body();
                     String subject =
                             serviceDependencies.graphs().erasure(entry.id(), id).plan(tx, node);

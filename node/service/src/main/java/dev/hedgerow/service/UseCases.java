@@ -56,74 +56,64 @@ public final class UseCases {
 
     private final Authorizer authorizer;
 
-    public UseCases(ServiceDependencies serviceDependencies, Quotas quotas) {
-        var sizes =
-                new GraphSizes(
-                        serviceDependencies.store(),
-                        serviceDependencies.graphs(),
-                        serviceDependencies.environment().clock(),
-                        quotas.tenantBytes());
-        authorizer = new Authorizer(serviceDependencies.graphs(), sizes);
-        var idempotentExecutor =
+    public UseCases(ServiceDependencies parts, Quotas quotas) {
+        var sizes = GraphSizes.of(parts, quotas.tenantBytes());
+authorizer = new Authorizer(parts.graphs(), sizes);
+        var once =
                 new IdempotentExecutor(
-                        serviceDependencies.store(), serviceDependencies.environment());
-        removeGraph = new RemoveGraph(serviceDependencies);
-        erase =
-                new Erase(
-                        serviceDependencies.store(),
-                        serviceDependencies.graphs(),
-                        serviceDependencies.operations(),
-                        serviceDependencies.queries());
-        compactGraph = new CompactGraph(serviceDependencies.store());
-        deletion = new GraphDeletion(serviceDependencies, removeGraph, erase);
-        replaceInstance = ReplaceInstance.of(serviceDependencies);
-        var unfinished = new UnfinishedChange(serviceDependencies.operations());
-        applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
+                        parts.store(), parts.environment());
+        removeGraph = new RemoveGraph(parts);
+        erase = Erase.of(parts);
+compactGraph = new CompactGraph(parts.store());
+        deletion = new GraphDeletion(parts, removeGraph, erase);
+        replaceInstance = ReplaceInstance.of(parts);
+        var unfinished = new UnfinishedChange(parts.operations());
+        applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
         applySchemaToGraphs =
-                new ApplySchemaToGraphs(serviceDependencies.store(), serviceDependencies.graphs());
+                new ApplySchemaToGraphs(parts.store(), parts.graphs());
         graphs =
                 new GraphUseCases(
-                        serviceDependencies, authorizer, idempotentExecutor, deletion, quotas);
+                        parts, authorizer, once, deletion, quotas);
         schemas =
                 new SchemaUseCases(
-                        serviceDependencies,
+                        parts,
                         authorizer,
-                        idempotentExecutor,
+                        once,
                         applySchema,
                         applySchemaToGraphs,
                         unfinished);
-        branches = new BranchUseCases(serviceDependencies, authorizer, idempotentExecutor, quotas);
-        rows = new RowUseCases(serviceDependencies, authorizer);
-        var checks = new Checks(serviceDependencies.queries(), authorizer);
-        reviews = new ReviewUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
-        merges = new MergeUseCases(serviceDependencies, authorizer, reviews, branches, checks);
-        graphQueries = new GraphQueryUseCases(serviceDependencies, authorizer, reviews);
-        cypher = new CypherUseCases(serviceDependencies, authorizer);
-        releases = new ReleaseUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
+        branches = new BranchUseCases(parts, authorizer, once, quotas);
+        rows = new RowUseCases(parts, authorizer);
+        var checks = new Checks(parts.queries(), authorizer);
+        reviews = new ReviewUseCases(parts, authorizer, once, checks);
+        merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
+        graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
+        cypher = new CypherUseCases(parts, authorizer);
+        releases = new ReleaseUseCases(parts, authorizer, once, checks);
         operations =
                 new OperationUseCases(
-                        serviceDependencies.operations(),
+                        parts.operations(),
                         authorizer,
-                        idempotentExecutor,
+                        once,
                         removeGraph,
                         applySchema,
                         applySchemaToGraphs);
-        fleet = new FleetUseCases(serviceDependencies, authorizer, replaceInstance);
-        access = new AccessTokens(serviceDependencies.store(), serviceDependencies.environment());
-        tokens = new TokenUseCases(serviceDependencies, authorizer, idempotentExecutor, access);
+        fleet = new FleetUseCases(parts, authorizer, replaceInstance);
+        access = new AccessTokens(parts.store(), parts.environment());
+        tokens = new TokenUseCases(parts, authorizer, once, access);
         storage =
                 new StorageUseCases(
-                        serviceDependencies,
+                        parts,
                         authorizer,
-                        idempotentExecutor,
+                        once,
                         sizes,
                         deletion,
                         erase,
                         compactGraph);
-        tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
-        keys = new KeyUseCases(serviceDependencies, authorizer, idempotentExecutor, tableKeys);
-        tables = new TableUseCases(serviceDependencies, authorizer, idempotentExecutor);
-        cluster = new ClusterUseCases(serviceDependencies, authorizer, replaceInstance);
+        tableKeys = new TableKeys(parts.store(), parts.environment());
+        keys = new KeyUseCases(parts, authorizer, once, tableKeys);
+        tables = new TableUseCases(parts, authorizer, once);
+        cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
     }
 
     /** The operation types of the use cases, for the runner. */

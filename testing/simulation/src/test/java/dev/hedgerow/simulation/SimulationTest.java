@@ -7,6 +7,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
+import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
@@ -120,6 +121,27 @@ final class SimulationTest {
                     .as("repeated requests")
                     .isGreaterThan(workloadStatistics.plays());
         }
+    }
+
+    @Test
+    void schemaChangesLoseNoWriteAndEndAfterCrashes() {
+        var workloadStatistics = play(new MigrationScenario(), SEEDS / 3);
+        if (workloadStatistics.plays() >= SEEDS / 3) {
+            assertThat(workloadStatistics.crashes()).isGreaterThan(workloadStatistics.plays());
+            assertThat(workloadStatistics.acknowledged())
+                    .as("writes")
+                    .isGreaterThan(10 * workloadStatistics.plays());
+            assertThat(workloadStatistics.replayed())
+                    .as("schema changes")
+                    .isGreaterThan(workloadStatistics.plays());
+        }
+    }
+
+    @Test
+    void G12_K11_erasuresEndUnderCrashesAndTheRestOfTheHistoryStays() {
+        var alone = play(new ErasureScenario(1), SEEDS / 3);
+        assertThat(alone.recovered()).as("old commits").isGreaterThan(5 * alone.plays());
+        assertThat(play(new ErasureScenario(3), SEEDS / 6).acknowledged()).isPositive();
     }
 
     @Test

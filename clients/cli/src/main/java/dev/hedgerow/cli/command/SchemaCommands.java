@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 public final class SchemaCommands {
     private static final String PATTERN =
             "A name with * selects every graph that matches, such as 'cust/*'";
-    private static final int NAMES_SHOWN = 10;
+    private static final String ERASES = "Erase dropped types and properties from all history and all files";
+private static final int NAMES_SHOWN = 10;
 
     private final Session session;
 
@@ -55,9 +56,8 @@ public final class SchemaCommands {
                             names = "--schema",
                             paramLabel = "FILE.pg",
                             description = "Alternative to the argument")
-                    Optional<Path> option)
-            throws IOException {
-        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option));
+                    Optional<Path> option, @Option(names = "--allow-data-loss", description = ERASES) boolean erases) throws IOException {
+        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         if (isPattern(graphAddress)) {
             return planGraphs(graphAddress, schema);
         }
@@ -82,18 +82,15 @@ public final class SchemaCommands {
                     Optional<Path> option,
             @Option(names = "--yes", description = "Do not show the plan and ask first")
                     boolean yes,
-            @Option(names = "--no-wait", description = "Only start it") boolean noWait)
-            throws IOException {
-        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option));
+            @Option(names = "--no-wait", description = "Only start it") boolean noWait, @Option(names = "--allow-data-loss", description = ERASES) boolean erases) throws IOException { SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         return isPattern(graphAddress)
                 ? applyToGraphs(graphAddress, schema, yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);
     }
 
     /** Read once, so that the schema which is applied is the one whose plan was confirmed. */
-    private record SchemaFile(String name, String text) {
-        static SchemaFile read(Path path) throws IOException {
-            return new SchemaFile(path.getFileName().toString(), InputFiles.text(path));
+    private record SchemaFile(String name, String text, boolean erases) { static SchemaFile read(Path path, boolean erases) throws IOException {
+            return new SchemaFile(path.getFileName().toString(), InputFiles.text(path), erases);
         }
     }
 
@@ -109,7 +106,8 @@ public final class SchemaCommands {
     }
 
     private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, SchemaFile file) {
-        return new Schema.ChangeGraphs(
+        if (file.erases()) { throw UsageErrors.of("--allow-data-loss is for one graph: name it without a pattern"); }
+return new Schema.ChangeGraphs(
                 graphAddress.graph(), file.text(), Optional.of(file.name()), Optional.empty());
     }
 
@@ -232,7 +230,15 @@ public final class SchemaCommands {
         if (yes && !session.json()) {
             print(plan);
         }
-        return OperationCommands.watch(session, operation.get().id());
+        String id = operation.get().id();
+        int code = OperationCommands.watch(session, id);
+        return code != 0 || !file.erases() ? code : erasure(id).map(each -> OperationCommands.watch(session, each)).orElse(0);
+    }
+
+    /** The operation that erases what a completed change has dropped. */
+    private Optional<String> erasure(String change) {
+        JsonNode output = JsonOutput.MAPPER.valueToTree(session.node().operations().show(change).output());
+        return output.path("erasure").stringValueOpt();
     }
 
     private static boolean changes(List<String> steps, List<Violation> refusals) {
@@ -244,14 +250,15 @@ public final class SchemaCommands {
         return new Schema.ChangeSchema(
                 file.text(),
                 Optional.of(graphAddress.branch()),
-                Optional.of(file.name()),
-                ifVersion);
+                Optional.of(file.name()), ifVersion, Optional.of(file.erases()));
     }
 
     private void print(Schema.Plan plan) {
         String where = "%s@%s".formatted(plan.graph(), plan.branch());
         if (!plan.refusals().isEmpty()) {
             session.print("%s cannot be migrated to this schema:".formatted(where));
+            plan.details().forEach(step -> session.print("  " + text(step)));
+            session.print(plan.details().stream().anyMatch(step -> step.category().equals("hard drop")) ? "This prevents it:" : "These rows prevent it:");
             for (Violation refusal : plan.refusals()) {
                 session.print("  " + refusal);
             }
@@ -262,7 +269,25 @@ public final class SchemaCommands {
         } else {
             session.print(
                     "%s, schema version %d to %d:".formatted(where, plan.version(), plan.result()));
-            plan.steps().forEach(step -> session.print("  " + step));
+            (plan.details().isEmpty()
+                            ? plan.steps().stream()
+                            : plan.details().stream().map(SchemaCommands::text))
+                    .forEach(step -> session.print("  " + step));
         }
+    }
+
+    private static String text(Schema.Step step) {
+        if (step.category().equals("additive")) {
+            return step.step();
+        }
+        return "%s  [%s, %s%s%s]"
+                .formatted(
+                        step.step(),
+                        step.category(),
+                        TextFormat.plural(step.rows(), "row"),
+                        step.obstacles() == 0
+                                ? ""
+                                : ", " + TextFormat.plural(step.obstacles(), "obstacle"),
+                        step.complete() ? "" : ", not all searched");
     }
 }

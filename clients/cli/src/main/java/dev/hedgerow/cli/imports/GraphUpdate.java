@@ -53,8 +53,8 @@ final class GraphUpdate {
         if (!plan.refusals().isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
-                    "The graph %s cannot get this schema: correct %s, or delete it to use the graph's own"
-                            .formatted(context.address(), context.schemaFile()),
+                    "The rows of %s do not fit the types that the files need; nothing was written"
+                            .formatted(context.address()),
                     plan.refusals());
         }
         WriteResult preview = preview(proposal, plan, text, folder);
@@ -115,14 +115,14 @@ final class GraphUpdate {
                             loss.table(),
                             "%s has values such as %s, whose separator can mean thousands or decimals"
                                     .formatted(loss.column(), examples),
-                            "add --decimal-mark point or --decimal-mark comma. If %s has too few decimals, import all files into a new graph with that option"
+                            "add --decimal-mark point or --decimal-mark comma. If %s has too few decimals, give it more with 'hedgerow schema apply'"
                                     .formatted(loss.type()));
             case NO_KEY ->
                     new Violation(
                             loss.table(),
                             "%s whose %s does not fit the key's type %s, such as %s"
                                     .formatted(rows, loss.column(), loss.type(), examples),
-                            "correct these values, or import into a new graph NAME whose key is a String in NAME.pg");
+                            "correct these values, or make the key a String with 'hedgerow schema apply'");
             default -> throw new IllegalStateException("Not a loss: " + loss.kind());
         };
     }
@@ -180,10 +180,31 @@ final class GraphUpdate {
     /** The schema of the file, which can have changes of the user, or else that of the graph. */
     private Schema schema() throws IOException {
         Optional<Schema> edited = context.editedSchema();
+        edited.ifPresent(this::refuseOutdated);
         return edited.isPresent()
                 ? edited.get()
                 : Schemas.parse(
                         context.address().toString(), graph.schema(Optional.of(branch)).text());
+    }
+
+    /** A file from before a schema change would undo that change, so it may only add. */
+    private void refuseOutdated(Schema edited) {
+        List<Violation> steps =
+                graph.planSchema(request(Schemas.print(edited), branch)).details().stream()
+                        .filter(step -> !step.category().equals("additive"))
+                        .map(step ->
+                                new Violation(
+                                        context.schemaFile().toString(),
+                                        "it would " + step.step(),
+                                        "if that is meant, use 'hedgerow schema apply'"))
+                        .toList();
+        if (!steps.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The graph %s cannot get this schema: correct %s, or delete it to use the graph's own"
+                            .formatted(context.address(), context.schemaFile()),
+                    steps);
+        }
     }
 
     private ChangeSchema request(String text, String on) {
@@ -191,7 +212,7 @@ final class GraphUpdate {
                 text,
                 Optional.of(on),
                 Optional.of(context.schemaFile().toString()),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     /** What a load would change; with another schema, on a branch that is deleted again. */

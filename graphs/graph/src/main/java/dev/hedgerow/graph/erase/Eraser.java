@@ -58,11 +58,34 @@ public final class Eraser {
         Schema main =
                 graph.rows(BranchRecord.read(tx, graph.id(), Branch.MAIN).schemaVersion()).schema();
         NodeRef node =
-                new NodeIdentity(graph, new SchemaHistory(tx.snapshot(), graph)).parse(key, main);
+                new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
         return plan(
                 tx,
                 new Subject(
                         "a node of " + key.type(), List.of(node), List.of(), List.of(), List.of()));
+    }
+
+    /** See {@code Erasure.plan}. */
+    public Optional<String> plan(Transaction tx, String branch, List<SchemaStep> steps) {
+        refuse(obstacles(tx, branch, steps), "The values cannot be erased, and nothing was changed");
+        return new DroppedParts(graph, schemas()).of(steps).map(subject -> plan(tx, subject));
+    }
+
+    /** See {@code Erasure.obstacles}. */
+    public List<Violation> obstacles(Reader reader, String branch, List<SchemaStep> steps) {
+        var dropped = new DroppedParts(graph, schemas());
+        return dropped.of(steps).map(subject -> dropped.obstacles(reader, subject, Optional.of(branch))).orElse(List.of());
+    }
+
+    /** See {@code Erasure.check}. */
+    public void check(Reader reader) {
+        subject(reader).ifPresent(subject -> refuse(new DroppedParts(graph, schemas()).obstacles(reader, subject, Optional.empty()), "Nothing was erased"));
+    }
+
+    private static void refuse(List<Violation> obstacles, String outcome) {
+        if (!obstacles.isEmpty()) {
+            throw HedgerowException.refused(Failure.SCHEMA_INVALID, "%s. %s".formatted(outcome, obstacles.getFirst()), obstacles);
+        }
     }
 
     private String plan(Transaction tx, Subject subject) {
@@ -86,9 +109,9 @@ public final class Eraser {
         return new Traces(subject, schemas());
     }
 
-    private SchemaHistory schemas() {
+    private TypeHistory schemas() {
         try (var now = graph.store().snapshot()) {
-            return new SchemaHistory(now, graph);
+            return new TypeHistory(now, graph);
         }
     }
 
@@ -172,7 +195,7 @@ public final class Eraser {
                 || graph.rows(branch.schemaVersion()).schema().find(node.type()).isEmpty()) {
             return false;
         }
-        RowMapper rows = graph.rows(branch.schemaVersion());
+        RowMapper rows = graph.rows(branch);
         BranchOverlay layers = BranchOverlay.of(graph.id(), branch, tx);
         var changes = new ChangeSet(rows.schema());
         var reader = new ChangeSetReader(layers, changes, rows);

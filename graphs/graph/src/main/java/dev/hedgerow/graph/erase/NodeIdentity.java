@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeIdentity {
     private final GraphContext graph;
-    private final SchemaHistory schemas;
+    private final TypeHistory schemas;
 
-    NodeIdentity(GraphContext graph, SchemaHistory schemas) {
+    NodeIdentity(GraphContext graph, TypeHistory schemas) {
         this.graph = graph;
         this.schemas = schemas;
     }

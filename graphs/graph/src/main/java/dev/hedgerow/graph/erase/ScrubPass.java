@@ -74,8 +74,8 @@ final class ScrubPass {
                 scrubUniques(space, type, branch == null ? List.of() : branch.ancestors());
                 scrubRows(space, type);
             }
-            hasFound |=
-                    new LogScrubber(graph, traces, edits, this::versions, space, ownMessage)
+            scrubBackfill(space);
+hasFound |= new LogScrubber(graph, traces, edits, this::versions, space, ownMessage)
                             .run(branch != null);
             edits.flush();
         }
@@ -133,6 +133,15 @@ final class ScrubPass {
             if (namesRow) {
                 rewrite(INDEXES, version, Optional.of(Tuple.of(false, null).encode()));
             }
+        }
+    }
+
+    /** The progress of a schema change has the key of a row, without its type. It can begin again. */
+    private void scrubBackfill(BranchKeys space) {
+        for (Version version : versions(KeyRange.single(space.migration()))) {
+            version.value().map(Tuple::decode).filter(at -> traces.hasRows() && !at.isNull(1))
+                    .map(at -> version.with(Optional.of(Tuple.of(at.number(0), null, at.number(2)).encode())))
+                    .ifPresent(next -> edits.add(INDEXES, 0, next.key().bytes().length, tx -> tx.rewrite(next)));
         }
     }
 

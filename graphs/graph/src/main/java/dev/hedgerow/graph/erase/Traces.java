@@ -37,7 +37,7 @@ public final class Traces {
     private final Set<String> keyWords = new HashSet<>();
     private final Set<String> keyTexts = new HashSet<>();
 
-    Traces(Subject subject, SchemaHistory schemas) {
+    Traces(Subject subject, TypeHistory schemas) {
         this.subject = subject;
         for (Subject.PropertyRef property : subject.properties()) {
             properties

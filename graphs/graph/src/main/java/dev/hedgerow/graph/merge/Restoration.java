@@ -10,6 +10,7 @@ import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
+import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -66,7 +67,10 @@ public final class Restoration {
                                             .orThrow();
                         }
                         return new LoadRequest.Preview(
-                                preview.into(), preview.counts(), preview.changes());
+                                preview.into(),
+                                preview.counts(),
+                                preview.changes(),
+                                preview.schemaSteps());
                     });
         }
     }
@@ -145,6 +149,7 @@ public final class Restoration {
         private final Transaction tx;
         private final BranchRecord branch;
         private final BranchOverlay ours;
+        private final SchemaMerge.Result schema;
         private final RowMapper rowMapper;
         private final ChangeSet changeSet;
         private final ChangeSetReader reader;
@@ -154,7 +159,10 @@ public final class Restoration {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
             ours = BranchOverlay.of(graphContext.id(), branch, tx);
-            rowMapper = graphContext.rows(branch.schemaVersion());
+            schema = SchemaMerge.restored(tx, graphContext, branch, earlier.rows().schemaVersion());
+            var schemas =
+                    new MergeSchemas(graphContext, branch, ours, earlier.rows(), schema.rows());
+            rowMapper = schemas.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), branch, tx);
@@ -166,16 +174,10 @@ public final class Restoration {
             }
             MergeRequest merge = merge(request);
             new MergePlan(
-                            new MergeSides(
-                                    MergeBase.State.of(now), ours, earlier.rows(), rowMapper),
+                            new MergeSides(MergeBase.State.of(now), ours, earlier.rows(), schemas),
                             changeSet,
                             reader,
-                            new ThreeWayMerge(
-                                    rowMapper,
-                                    rowMapper.schema(),
-                                    merge,
-                                    violations,
-                                    MergePreview.Page.FIRST),
+                            new ThreeWayMerge(schemas, merge, violations, MergePreview.Page.FIRST),
                             graphContext.loads().transactionBytes())
                     .apply(changed);
         }
@@ -201,14 +203,15 @@ public final class Restoration {
                     }
                 }
             }
-            return new LoadRequest.Preview(ours.head(), tally.counts(), changes);
+            return new LoadRequest.Preview(ours.head(), tally.counts(), changes, schema.steps());
         }
 
         Counts write(MergeRequest request) {
             MergeCommit.checkHead(ours, request.into(), request.ifHeads().into());
             // reads the head, so that no commit between the snapshot and this one survives
             var head = ours.head();
-            if (changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged)) {
+            if (!schema.isNewTo(branch)
+                    && changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged)) {
                 throw new MergeCommit.MergeAborted(new MergeOutcome.UpToDate(head));
             }
             ChangeSetCommit commit = checked();
@@ -216,7 +219,8 @@ public final class Restoration {
                 throw new MergeCommit.MergeAborted(
                         new MergeOutcome.Rejected(violations.first(), violations.total()));
             }
-            return commit.write(RestoreInputs.head(request, branch), false);
+            schema.write(tx, graphContext, branch);
+            return commit.write(RestoreInputs.head(request, schema), true);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
@@ -7,7 +8,9 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class TypeRowCodec {
     /** The first byte of a row. A row is never empty, because an empty value is a tombstone. */
     private static final byte FORMAT = 1;
+
+    /** The first byte of a row that was written without a commit. Its last pair is its version. */
+    private static final byte REWRITTEN = 2;
 
     private final EntityType type;
     private final RowCheck check;
@@ -69,10 +75,19 @@ public final class TypeRowCodec {
 
     /** Encodes the row. A null is written if the property would get its default without it. */
     public byte[] encode(Map<Integer, Object> values) {
-        return row(codec.encode(values));
+        return stored(codec.encode(values));
     }
 
-    /** The stored elements of a row by number of the property, whatever its schema version. */
+    /** A row for a backfill, which makes no commit and so must keep the version of the old row. */
+    public static byte[] rewritten(byte[] row, Entry old) {
+        byte[] version = Tuple.of(Integer.MAX_VALUE, version(old).value()).encode();
+        byte[] rewritten =
+                ByteBuffer.allocate(row.length + version.length).put(row).put(version).array();
+        rewritten[0] = REWRITTEN;
+        return rewritten;
+    }
+
+        /** The stored elements of a row by number of the property, whatever its schema version. */
     public static Map<Integer, @Nullable Object> elements(byte[] row) {
         Tuple stored = Tuple.decode(row, 1);
         var elements = new LinkedHashMap<Integer, @Nullable Object>();
@@ -94,11 +109,23 @@ public final class TypeRowCodec {
             kept.add(number);
             kept.add(properties.contains(number) ? null : element);
         });
-        return Optional.of(row(Tuple.ofAll(kept)));
+        byte[] next = stored(Tuple.ofAll(kept));
+next[0] = row[0];
+return Optional.of(next);
     }
 
-    private static byte[] row(Tuple stored) {
-        byte[] tuple = stored.encode();
+/** The commit that wrote a row. */
+    public static CommitTimestamp version(Entry row) {
+        if (row.value().length == 0 || row.value()[0] != REWRITTEN) {
+            return row.stamp();
+        }
+        Tuple pairs = Tuple.decode(row.value(), 1);
+        return new CommitTimestamp(pairs.number(pairs.size() - 1));
+    }
+
+    /** The stored form of the result of a {@link RowCodec}. */
+    public static byte[] stored(Tuple pairs) {
+        byte[] tuple = pairs.encode();
         var row = new byte[1 + tuple.length];
         row[0] = FORMAT;
         System.arraycopy(tuple, 0, row, 1, tuple.length);

@@ -47,6 +47,7 @@ final class WriteTools {
                         Map.of("schema", call.optional("schema"), "on", call.optional("branch")));
         var content = ReadTools.fields(plan, "graph", "branch");
         content.put("steps", AnswerSize.fitting(ReadTools.list(plan, "steps")));
+        content.put("details", AnswerSize.fitting(ReadTools.list(plan, "details")));
         content.put("refusals", AnswerSize.fitting(ReadTools.list(plan, "refusals")));
         if (plan.get("operation") instanceof Map<?, ?> operation) {
             content.put("operation", String.valueOf(operation.get("id")));

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Capacity;
@@ -85,7 +86,8 @@ public final class Node implements AutoCloseable {
                 new Graphs(
                         store,
                         environment,
-                        LoadRequest.Limits.in(configuration.data().resolve("uploads")));
+                        LoadRequest.Limits.in(configuration.data().resolve("uploads")),
+                        new CypherExpressions(environment));
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
@@ -109,25 +111,18 @@ public final class Node implements AutoCloseable {
         }
         tables.scheduleMaintenance();
         useCases.storage().scheduleExpiry();
-        runner =
-                new OperationsRunner(
-                        operations,
-                        operationTypes(queries),
-                        configuration.workers(),
-                        Failpoints.none());
-        runner.start(identity.instance(), identity.incarnation());
-        meters =
-                new NodeMeters(
-                        fleet,
-                        graphs,
-                        queries,
-                        operations,
-                        new DeletedGraphs(store, graphs),
-                        environment);
-        volumeId = volume.id();
+        runner = runner(operations, configuration);
+runner.start(identity.instance(), identity.incarnation());
+        var deleted = new DeletedGraphs(store, graphs);
+meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
+volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+    }
+
+    private OperationsRunner runner(Operations operations, NodeConfiguration configuration) {
+        return new OperationsRunner(operations, operationTypes(queries), configuration.workers(), Failpoints.none());
     }
 
     private Heartbeat startHeartbeat(Instance self) {

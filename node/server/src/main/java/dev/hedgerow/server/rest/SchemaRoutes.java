@@ -58,18 +58,14 @@ final class SchemaRoutes {
                 RestContext.branch(body.on()),
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),
-                body.ifVersion(),
-                call.key());
+                body.ifVersion(), body.allowDataLoss().orElse(false), call.key());
     }
 
     private Reply plan(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        var plannedMigration =
-                restContext
-                        .useCases()
-                        .schemas()
-                        .plan(principal, RestContext.graph(call), wanted(call));
-        return Reply.ok(plan(plannedMigration, Optional.empty()));
+        var requested = wanted(call);
+var plannedMigration = restContext.useCases().schemas().plan(principal, RestContext.graph(call), requested);
+        return Reply.ok(plan(plannedMigration, requested.allowDataLoss(), Optional.empty()));
     }
 
     private Reply apply(Call call) {
@@ -87,7 +83,7 @@ final class SchemaRoutes {
                         .map(id -> restContext.useCases().operations().show(principal, id))
                         .map(OperationViews::seen);
         return Reply.json(
-                operation.isPresent() ? 202 : 200, plan(startedMigration.planned(), operation));
+                operation.isPresent() ? 202 : 200, plan(startedMigration.planned(), false, operation));
     }
 
     /** Plans a page of graphs, so that a request is short whatever their number. */
@@ -135,13 +131,22 @@ final class SchemaRoutes {
     }
 
     private static Schema.Plan plan(
-            SchemaUseCases.PlannedMigration plannedMigration, Optional<Operation> operation) {
+            SchemaUseCases.PlannedMigration plannedMigration, boolean erases, Optional<Operation> operation) {
         return new Schema.Plan(
                 plannedMigration.graph(),
                 plannedMigration.branch(),
                 plannedMigration.version(),
                 plannedMigration.result(),
                 plannedMigration.steps(),
+                plannedMigration.details().stream()
+                        .map(each ->
+                                new Schema.Step(
+                                        each.step().toString(),
+                                        erases && each.step().category() == SchemaStep.Category.SOFT_DROP ? "hard drop" : each.step().category().toString(),
+                                        each.rows(),
+                                        each.obstacles(),
+                                        each.complete()))
+                        .toList(),
                 plannedMigration.refusals(),
                 operation);
     }

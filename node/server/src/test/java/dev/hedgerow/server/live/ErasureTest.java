@@ -127,7 +127,7 @@ final class ErasureTest {
     }
 
     @Test
-    void nodeIsErasedFromAllFilesAndTheReportNamesTheBackup() throws IOException {
+    void G12_nodeIsErasedFromAllFilesAndTheReportNamesTheBackup() throws IOException {
         String commit;
         try (var server = new LiveServer(folder)) {
             commit = fill(server);
@@ -169,6 +169,73 @@ final class ErasureTest {
         }
     }
 
+    private static Answer apply(LiveServer server, String branch, String schema, boolean hard) {
+        return server.post(GRAPH + "/schema/apply", Map.of("schema", schema, "on", branch, "allowDataLoss", hard));
+    }
+
+    private static JsonNode applied(LiveServer server, String branch, String schema, boolean hard) {
+        return report(server, ok(apply(server, branch, schema, hard)).json().at("/operation/id").asString());
+    }
+
+    @Test
+    void G12_hardDropErasesTheValuesOfEveryEarlierFormOfAProperty() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            String commit = fill(server);
+            ok(server.post(GRAPH + "/release", Map.of("action", "follow")));
+            applied(server, "main", SCHEMA.replace("mail: String?", "post: [String]? @rename_from(\"mail\") @convert(\"[mail]\")").replace("@unique", ""), false);
+            String without = SCHEMA.replace("mail: String? @unique", "");
+
+            assertThat(apply(server, "main", without, true).body()).contains("the branch 'open' still has it");
+            applied(server, "open", without, false);
+            assertThat(everything(server, commit)).contains(VALUE);
+            JsonNode report = report(server, applied(server, "main", without, true).get("erasure").asString());
+
+            assertThat(report.get("erased").asString()).isEqualTo("Customer.post");
+            assertThat(files(server, VALUE)).isEmpty();
+            assertThat(everything(server, "v1")).contains("[\"%s\",null,null]".formatted(KEY));
+        }
+    }
+
+    @Test
+    void G12_erasureFollowsANodeAndATypeThroughAChangeOfTheKey() throws IOException {
+        String schema = "node Customer { id: String @key  mail: String }\nnode Other { n: I64 @key }\nedge Knows: Customer -> Customer";
+        try (var server = new LiveServer(folder)) {
+            ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", schema)));
+            String first = query(server, "main", "CREATE (:Customer {id: 'second-one', mail: 'a'})-[:Knows]->(:Customer {id: '%s', mail: '%s'})".formatted(KEY, VALUE)).text("commit");
+            applied(server, "main", schema.replace("@key  mail: String", " mail: String @key"), false);
+
+            report(server, ok(server.post(GRAPH + "/erase", Map.of("type", "Customer", "key", List.of(VALUE)))).text("id"));
+
+            assertThat(files(server, KEY)).isEmpty();
+            assertThat(files(server, VALUE)).isEmpty();
+            assertThat(everything(server, first)).isEqualTo(everything(server, "main")).contains("second-one");
+            assertThat(server.get(GRAPH).json().get("counts")).hasToString("{\"Customer\":1,\"Other\":0,\"Knows\":0}");
+
+            report(server, applied(server, "main", "node Other { n: I64 @key }", true).get("erasure").asString());
+
+            assertThat(files(server, "second-one")).isEmpty();
+            assertThat(everything(server, first)).isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void hardDropOfARequiredPropertyLeavesOldCommitsReadableAndNeedsItsChange() throws IOException {
+        String schema = "node Customer { id: String @key  mail: String  n: I64  note: String? }";
+        String without = "node Customer { id: String @key  note: String? }";
+        try (var server = new LiveServer(folder)) {
+            ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", schema)));
+            String first = query(server, "main", "CREATE (:Customer {id: 'a', mail: '%s', n: 7})".formatted(VALUE)).text("commit");
+            String writer = server.post("/v1/tokens", Map.of("name", "w", "right", "write")).text("token");
+            assertThat(server.ask(writer, "POST", GRAPH + "/schema/apply", Map.of("schema", without, "allowDataLoss", true)).status()).isEqualTo(403);
+
+            report(server, applied(server, "main", without, true).get("erasure").asString());
+
+            assertThat(query(server, first, "MATCH (c) RETURN c.id, c.mail, c.n, c.n IS NULL").json().get("rows")).hasToString("[[\"a\",null,null,true]]");
+            assertThat(ok(server.get(GRAPH + "/export?at=" + first)).body()).doesNotContain(VALUE);
+            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).status()).as("every new commit satisfies its schema").isBetween(400, 499);
+        }
+    }
+
     @Test
     void erasureThatTheSchemaForbidsFailsAndItsErrorIsErasedLater() throws IOException {
         try (var server = new LiveServer(folder)) {
@@ -199,7 +266,7 @@ final class ErasureTest {
     @SystemTier
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void memberThatIsDownKeepsTheErasureOpenUntilItsFilesAreClean(boolean inOwnGroup)
+    void G12_memberThatIsDownKeepsTheErasureOpenUntilItsFilesAreClean(boolean inOwnGroup)
             throws IOException {
         try (var one = LiveServer.inCluster(folder.resolve("1"));
                 var two = LiveServer.joining(folder.resolve("2"), one)) {

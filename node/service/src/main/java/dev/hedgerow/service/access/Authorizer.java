@@ -181,6 +181,12 @@ public final class Authorizer {
         return graph;
     }
 
+    /** An erasure needs the right to administer, and reaches every branch. */
+    public void checkErasure(Principal principal, String what) {
+        check(principal, AccessLevel.ADMINISTER, what);
+        checkBranch(principal, what, Branch.MAIN);
+    }
+
     /** Fails with LIMIT_EXCEEDED if the caller's tenant has used its disk space. */
     public void checkStorage(Principal principal) {
         sizes.checkQuota(principal.tenant());

@@ -4,7 +4,9 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
@@ -15,17 +17,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operation that migrates a branch to another schema. One commit switches the branch to the new
- * version. Then it fills indexes and deletes entries of dropped rules, in pages. Readers and
- * writers continue. Every step can be repeated.
+ * Operation that migrates a branch to another schema. It checks and converts the stored rows if
+ * necessary, and one commit switches the branch to the new version. Then it fills indexes and
+ * deletes entries of dropped rules, in pages. Readers and writers continue. Every step can be
+ * repeated.
  */
 public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final Graphs graphs;
     private final UnfinishedChange unfinished;
+private final Erase erase;
     private final Failpoints<ApplyStep> failpoints;
 
     public ApplySchema(
-            Graphs graphs, UnfinishedChange unfinished, Failpoints<ApplyStep> failpoints) {
+            Graphs graphs, UnfinishedChange unfinished, Erase erase, Failpoints<ApplyStep> failpoints) {
+this.erase = erase;
         this.graphs = graphs;
         this.unfinished = unfinished;
         this.failpoints = failpoints;
@@ -35,11 +40,16 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * The stored request.
      *
      * @param ifVersion the version that the branch must follow; 0 for any
-     */
-    public record Request(String graph, String branch, String schema, int ifVersion) {}
+ * @param allowDataLoss whether what it drops is erased from all history
+ */
+public record Request(String graph, String branch, String schema, int ifVersion, boolean allowDataLoss) {}
 
-    /** The result, for messages. */
-    record AppliedSchema(String branch, int version, List<String> steps, long rowsIndexed) {}
+    /**
+ * The result, for messages.
+ *
+ * @param erasure the operation that erases the dropped values
+ */
+    record AppliedSchema(String branch, int version, List<String> steps, long rowsIndexed, @Nullable String erasure) {}
 
     @Override
     public String kind() {
@@ -63,6 +73,24 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         Graph graph = graphs.open(new GraphId(request.graph()));
         SchemaMigrationResult changed = change(graph, request, steps);
         failpoints.reached(ApplyStep.CHANGED);
+        abandonOnFailure(
+                graph,
+                request.branch(),
+                changed.version(),
+                () ->
+                        steps.run(
+                                "migrate",
+                                () -> {
+                                    graph.completeSchema(
+                                            request.branch(),
+                                            changed.version(),
+                                            steps.origin().actor(),
+                                            (rows, total) -> {
+                                                steps.progress().at(rows, total, "rows");
+                                                failpoints.reached(ApplyStep.MIGRATING);
+                                            });
+                                    failpoints.reached(ApplyStep.COMMITTED);
+                                }));
         long indexed =
                 steps.run(
                         "fill",
@@ -75,7 +103,25 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         steps.run("clear", () -> graph.dropIndexEntries(request.branch(), changed.dropped()));
         failpoints.reached(ApplyStep.CLEARED);
         steps.output(
-                new AppliedSchema(request.branch(), changed.version(), changed.steps(), indexed));
+                new AppliedSchema(request.branch(), changed.version(), changed.steps(), indexed, erase.after(steps.id()).map(OperationId::value).orElse(null)));
+    }
+
+    /** Frees the writers from a pending schema, unless the operation will continue with it. */
+    static void abandonOnFailure(Graph graph, String branch, int version, Runnable migration) {
+        try {
+            migration.run();
+        } catch (HedgerowException e) {
+            boolean continues =
+                    e.failure() == Failure.STALE_EPOCH
+                            || e.failure() == Failure.SHUTTING_DOWN
+                            || (e.failure().kind() == Failure.Kind.UNAVAILABLE
+                                    && e.failure() != Failure.CANCELLED
+                                    && e.failure() != Failure.DEADLINE_EXCEEDED);
+            if (!continues) {
+                graph.abandonSchema(branch, version);
+            }
+            throw e;
+        }
     }
 
     private SchemaMigrationResult change(Graph graph, Request request, Steps steps) {
@@ -87,13 +133,23 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 UnfinishedChange.CHANGE,
                 SchemaMigrationResult.class,
                 tx -> {
-                    SchemaMigrationResult changed =
-                            graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
+                    SchemaMigrationResult changed = request.allowDataLoss()
+                            ? dropHard(tx, graph, request, steps)
+                            : graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
                     return unfinished
-                            .find(tx, this, request.graph(), request.branch())
+                            .find(tx, this, request.graph(), request.branch(), changed.before())
                             .map(earlier -> together(earlier, changed))
                             .orElse(changed);
                 });
+    }
+
+    private SchemaMigrationResult dropHard(Transaction tx, Graph graph, Request request, Steps steps) {
+        Schema requested = Schemas.parse("schema", request.schema());
+        SchemaMigrationResult.Preview plan = graph.planSchema(request.branch(), requested, 0);
+        erase.afterDrop(tx, graph, request.branch(), plan.steps().stream().map(SchemaMigrationResult.Assessment::step).toList(), steps);
+        // a merge in between would make it another plan
+        int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
+        return graph.changeSchema(tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
     }
 
     /** Combines the unfinished migration and this one into one result. */

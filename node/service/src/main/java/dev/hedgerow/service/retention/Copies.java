@@ -78,8 +78,7 @@ public final class Copies {
         record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
     }
 
-    public static void recordDump(Transaction tx, GraphId source, String actor) {
-        record(tx, source, DUMP, "made by " + actor);
+    public static void recordDump(Store store, GraphId source, String actor) { store.transact(tx -> { record(tx, source, DUMP, "made by " + actor); return source; });
     }
 
     private static void record(Transaction tx, GraphId source, String kind, String detail) {

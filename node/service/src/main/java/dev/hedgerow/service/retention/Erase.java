@@ -1,5 +1,8 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -45,6 +48,10 @@ public final class Erase implements OperationType<Erase.Request> {
     private final Queries queries;
     private final Copies copies;
 
+    public static Erase of(ServiceDependencies parts) {
+        return new Erase(parts.store(), parts.graphs(), parts.operations(), parts.queries());
+    }
+
     public Erase(Store store, Graphs graphs, Operations operations, Queries queries) {
         this.store = store;
         this.graphs = graphs;
@@ -66,6 +73,22 @@ public final class Erase implements OperationType<Erase.Request> {
 
     /** The result of a step that lists something. */
     record Lines(List<String> lines) {}
+
+    /**
+     * Plans the erasure of what a schema change drops, in the transaction that begins the change. The
+     * new operation waits for the current one.
+     */
+    public void afterDrop(Transaction tx, Graph graph, String branch, List<SchemaStep> dropped, Steps steps) {
+        String id = steps.id().value();
+        Origin origin = Origin.of(steps.origin().actor(), steps.origin().tenant()).withParent(steps.id());
+        graphs.erasure(graph.id(), id).plan(tx, branch, dropped)
+                .ifPresent(subject -> operations.enqueue(tx, this, new Request(graph.id().value(), graph.entry().name(), id, subject), origin));
+    }
+
+    /** The operation that {@link #afterDrop} has created. */
+    public Optional<OperationId> after(OperationId change) {
+        return operations.children(change, Page.Request.first(1)).items().stream().findFirst().map(Operation::id);
+    }
 
     /** The erasures of one graph. */
     public static Target of(GraphId graph) {
@@ -114,7 +137,8 @@ public final class Erase implements OperationType<Erase.Request> {
         Erasure erasure = graphs.erasure(graph, request.erasure());
         String actor = steps.origin().actor();
         if (!isWhole) {
-            Supplier<List<String>> rows =
+            steps.commit("check", erasure::check);
+Supplier<List<String>> rows =
                     () ->
                             erasure.run(
                                     actor,

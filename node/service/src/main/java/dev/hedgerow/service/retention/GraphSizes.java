@@ -1,5 +1,6 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -43,11 +44,15 @@ public final class GraphSizes {
     /**
      * @param quota the bytes that a tenant can have on this node's disk; 0 for no limit
      */
-    public GraphSizes(Store store, Graphs graphs, Clock clock, long quota) {
+    private GraphSizes(Store store, Graphs graphs, Clock clock, long quota) {
         this.store = store;
         this.graphs = graphs;
         this.clock = clock;
         this.quota = quota;
+    }
+
+    public static GraphSizes of(ServiceDependencies parts, long quota) {
+        return new GraphSizes(parts.store(), parts.graphs(), parts.environment().clock(), quota);
     }
 
     /** Reads all versions of the graph. */

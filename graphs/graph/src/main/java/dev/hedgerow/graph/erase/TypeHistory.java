@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.erase;
 
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.schema.EntityType;
@@ -14,17 +15,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** All schema versions of a graph, of all branches. */
-final class SchemaHistory {
+/** The types of a graph in all schema versions of all branches. */
+final class TypeHistory {
     private final List<Schema> versions;
     private final NavigableMap<Integer, List<EntityType>> types = new TreeMap<>();
 
-    SchemaHistory(Reader now, GraphContext graph) {
-        versions =
-                SchemaVersions.numbers(now, graph.id()).stream()
-                        .map(number -> graph.rows(number).schema())
-                        .toList();
-        for (Schema schema : versions) {
+    TypeHistory(Reader now, GraphContext graph) {
+        versions = new SchemaHistory(graph).all(now);
+for (Schema schema : versions) {
             Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
                     .forEach(type ->
                             types.computeIfAbsent(type.number(), _ -> new ArrayList<>()).add(type));
