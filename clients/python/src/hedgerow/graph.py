@@ -467,9 +467,10 @@ class Graph:
         """The retention, and the bytes of the state and of the history."""
         return build(GraphStorage, self._get("storage"))
 
-    def retain(self, days: int | None) -> GraphStorage:
+    def retain(self, days: int | None, *, key: str | None = None) -> GraphStorage:
         """Sets how long old commits stay readable; ``None`` for ever."""
-        call = Call("PUT", self._path("retention"), body={} if days is None else {"days": days})
+        body = {} if days is None else {"days": days}
+        call = Call("PUT", self._path("retention"), body=body, key=key or new_key())
         return build(GraphStorage, self._transport.json(call))
 
     def compact(self, *, key: str | None = None) -> Operation:

@@ -142,6 +142,8 @@ export interface ChangeSchema {
     file?: string;
     /** The change is refused if the branch follows another version */
     ifVersion?: number;
+    /** Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer. */
+    allowDataLoss?: boolean;
 }
 
 /** A row with the same key and other values in both results. */
@@ -1495,8 +1497,8 @@ export interface SchemaPlan {
 export interface SchemaPlanStep {
     /** Its line in `steps` */
     step: string;
-    /** `checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values. */
-    category: "additive" | "checked" | "converting" | "soft drop";
+    /** `checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values, and after a `hard drop` none. */
+    category: "additive" | "checked" | "converting" | "soft drop" | "hard drop";
     /** The number of rows that it reads, rewrites or hides */
     rows: number;
     /** The number of problems that prevent it */

@@ -5,6 +5,9 @@ import dev.hedgerow.graph.erase.Subject;
 import dev.hedgerow.graph.erase.Traces;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +58,8 @@ public final class Erasure {
     /**
      * Must succeed once before {@link #run}.
      *
-     * @throws HedgerowException SCHEMA_INVALID if a branch has the dropped parts, for example because
-     *     the schema change has failed
+     * @throws HedgerowException SCHEMA_INVALID if a branch has the dropped parts, for example
+     *     because the schema change has failed
      */
     public void check(Reader reader) {
         eraser.check(reader);

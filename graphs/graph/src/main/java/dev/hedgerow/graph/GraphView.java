@@ -9,7 +9,6 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
@@ -265,7 +264,10 @@ public final class GraphView implements AutoCloseable {
 
     /** The number of nodes or edges of the type. Costs one read. */
     public long count(EntityType type) {
-        return branchOverlay.count(type) - branchOverlay.layers().stream().mapToLong(layer -> ErasedRows.counted(open.now(), layer, type.number())).sum();
+        return branchOverlay.count(type)
+                - branchOverlay.layers().stream()
+                        .mapToLong(layer -> ErasedRows.counted(open.now(), layer, type.number()))
+                        .sum();
     }
 
     /**

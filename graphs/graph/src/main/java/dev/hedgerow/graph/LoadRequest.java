@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.SchemaStep;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -107,19 +108,22 @@ public record LoadRequest(
     }
 
     /**
- * The effect that a load or restore would have now.
- *
- * @param head the newest commit of the branch
- * @param counts what it would change
- * @param changes the first {@link MergePreview#CHANGES_MAX} changes
- * @param schema what a restore changes in the schema
- */
-public record Preview(CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
-    public Preview(CommitTimestamp head, Counts counts, List<Change> changes) { this(head, counts, changes, List.of()); }
+     * The effect that a load or restore would have now.
+     *
+     * @param head the newest commit of the branch
+     * @param counts what it would change
+     * @param changes the first {@link MergePreview#CHANGES_MAX} changes
+     * @param schema what a restore changes in the schema
+     */
+    public record Preview(
+            CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {
+        public Preview(CommitTimestamp head, Counts counts, List<Change> changes) {
+            this(head, counts, changes, List.of());
+        }
 
-    public Preview {
-        schema = List.copyOf(schema);
-changes = List.copyOf(changes);
+        public Preview {
+            schema = List.copyOf(schema);
+            changes = List.copyOf(changes);
         }
     }
 }

@@ -64,7 +64,7 @@ class SchemaMigrationTest {
         assertThat(test.state(before)).isEqualTo(rows);
         assertThat(
                         test.graph
-                                .diff(before, ViewAddress.MAIN, Difference.Selection.ALL)
+                                .diff(before, ViewAddress.MAIN, Commit.Difference.Selection.ALL)
                                 .counts()
                                 .total())
                 .isEqualTo(3);

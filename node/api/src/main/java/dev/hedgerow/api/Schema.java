@@ -81,7 +81,8 @@ public record Schema(
      *
      * @param step its line in {@code steps}
      * @param category {@code checked} and {@code converting} steps read all rows first. After a
-     *     {@code soft drop}, only earlier commits have the values, and after a {@code hard drop} none.
+     *     {@code soft drop}, only earlier commits have the values, and after a {@code hard drop}
+     *     none.
      * @param rows the number of rows that it reads, rewrites or hides
      * @param obstacles the number of problems that prevent it
      * @param complete false if there were too many rows to search all for obstacles
@@ -89,7 +90,8 @@ public record Schema(
     @SchemaName("SchemaPlanStep")
     public record Step(
             String step,
-            @Constraint(oneOf = {"additive", "checked", "converting", "soft drop", "hard drop"}) String category,
+            @Constraint(oneOf = {"additive", "checked", "converting", "soft drop", "hard drop"})
+                    String category,
             long rows,
             long obstacles,
             boolean complete) {}
@@ -153,13 +155,15 @@ public record Schema(
      * @param on a branch. Default: {@code main}.
      * @param file the file name in error messages
      * @param ifVersion the change is refused if the branch follows another version
- * @param allowDataLoss erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer.
- */
-public record ChangeSchema(
+     * @param allowDataLoss erases what the change drops from all history and all files, by a second
+     *     operation that the output names. This needs the right to administer.
+     */
+    public record ChangeSchema(
             String schema,
             Optional<String> on,
             Optional<String> file,
-            Optional<Integer> ifVersion, Optional<Boolean> allowDataLoss) {}
+            Optional<Integer> ifVersion,
+            Optional<Boolean> allowDataLoss) {}
 
     /**
      * A request to change the schemas of many graphs.

@@ -217,7 +217,7 @@ public final class GraphUseCases {
     public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
         Copies.recordDump(serviceDependencies.store(), open.id(), principal.actor());
-return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
+        return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
     }
 
     /**

@@ -195,8 +195,8 @@ public final class OperationUseCases {
     private void checkStart(Principal principal, String action, Operation operation) {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
         if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
-authorizer.checkErasure(principal, action);
-} else if (schema.isPresent()) {
+            authorizer.checkErasure(principal, action);
+        } else if (schema.isPresent()) {
             var _ =
                     authorizer.change(
                             principal, action, schema.get().graph(), schema.get().branch());

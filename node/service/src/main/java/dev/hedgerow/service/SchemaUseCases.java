@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -77,15 +78,24 @@ public final class SchemaUseCases {
      * @param text in the schema language
      * @param file the file name in error positions
      * @param ifVersion the migration is refused if the branch follows another version
- * @param allowDataLoss whether what it drops is erased from all history
- */
-public record SchemaRequest(
+     * @param allowDataLoss whether what it drops is erased from all history
+     */
+    public record SchemaRequest(
             String branch,
             String text,
             String file,
-            Optional<Integer> ifVersion, boolean allowDataLoss, Optional<String> key) {
+            Optional<Integer> ifVersion,
+            boolean allowDataLoss,
+            Optional<String> key) {
         /** A request whose drops are soft. */
-        public SchemaRequest(String branch, String text, String file, Optional<Integer> ifVersion, Optional<String> key) { this(branch, text, file, ifVersion, false, key); }
+        public SchemaRequest(
+                String branch,
+                String text,
+                String file,
+                Optional<Integer> ifVersion,
+                Optional<String> key) {
+            this(branch, text, file, ifVersion, false, key);
+        }
     }
 
     /**
@@ -164,16 +174,32 @@ public record SchemaRequest(
                 requested.branch(),
                 preview.version(),
                 preview.result(),
-                steps(graph, requested.branch(), preview), requested.allowDataLoss() ? preview.steps().stream().map(step -> withErasure(graph, requested.branch(), step)).toList() : preview.steps()); }
+                steps(graph, requested.branch(), preview),
+                requested.allowDataLoss()
+                        ? preview.steps().stream()
+                                .map(step -> withErasure(graph, requested.branch(), step))
+                                .toList()
+                        : preview.steps());
+    }
 
     /** Adds what prevents the erasure of the values that a step drops. */
-    private SchemaMigrationResult.Assessment withErasure(Graph graph, String branch, SchemaMigrationResult.Assessment step) {
+    private SchemaMigrationResult.Assessment withErasure(
+            Graph graph, String branch, SchemaMigrationResult.Assessment step) {
         if (step.step().category() != SchemaStep.Category.SOFT_DROP) {
             return step;
         }
         try (var now = serviceDependencies.store().snapshot()) {
-            List<Violation> all = serviceDependencies.graphs().erasure(graph.id(), "").obstacles(now, branch, List.of(step.step()));
-            return new SchemaMigrationResult.Assessment(step.step(), step.rows(), all.size(), all.stream().limit(SchemaMigrationResult.Assessment.LISTED_MAX).toList(), true);
+            List<Violation> all =
+                    serviceDependencies
+                            .graphs()
+                            .erasure(graph.id(), "")
+                            .obstacles(now, branch, List.of(step.step()));
+            return new SchemaMigrationResult.Assessment(
+                    step.step(),
+                    step.rows(),
+                    all.size(),
+                    all.stream().limit(SchemaMigrationResult.Assessment.LISTED_MAX).toList(),
+                    true);
         }
     }
 
@@ -253,7 +279,13 @@ public record SchemaRequest(
         if (requested.allowDataLoss()) {
             authorizer.checkErasure(principal, "erase dropped values");
         }
-        String act = "%s %s@%s\n%s".formatted(requested.allowDataLoss() ? "erase by schema" : "apply schema", open.id(), requested.branch(), requested.text());
+        String act =
+                "%s %s@%s\n%s"
+                        .formatted(
+                                requested.allowDataLoss() ? "erase by schema" : "apply schema",
+                                open.id(),
+                                requested.branch(),
+                                requested.text());
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor.execute(
                         principal,
@@ -281,7 +313,8 @@ public record SchemaRequest(
                         open.id().value(),
                         requested.branch(),
                         requested.text(),
-                        requested.ifVersion().orElse(0), requested.allowDataLoss());
+                        requested.ifVersion().orElse(0),
+                        requested.allowDataLoss());
         var origin = Origin.of(principal.actor(), principal.tenant());
         return new StartedMigration(
                 plannedMigration,

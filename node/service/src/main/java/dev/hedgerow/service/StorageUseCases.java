@@ -1,6 +1,5 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -105,15 +104,19 @@ public final class StorageUseCases {
      *
      * @param retention empty for ever. A longer one brings nothing back.
      */
-    public GraphStorage retain(Principal principal, String graph, Optional<Duration> retention) {
+    public GraphStorage retain(
+            Principal principal, String graph, Optional<Duration> retention, Optional<String> key) {
         Graph open =
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
-        serviceDependencies
-                .store()
-                .transact(tx -> {
-                    scope(tx, open).retain(tx, retention);
-                    return retention;
-                });
+        var _ =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "retain %s\n%s".formatted(open.id(), retention),
+                        tx -> {
+                            scope(tx, open).retain(tx, retention);
+                            return "";
+                        });
         return show(principal, open.id().value());
     }
 

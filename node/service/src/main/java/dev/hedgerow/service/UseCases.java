@@ -58,30 +58,20 @@ public final class UseCases {
 
     public UseCases(ServiceDependencies parts, Quotas quotas) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
-authorizer = new Authorizer(parts.graphs(), sizes);
-        var once =
-                new IdempotentExecutor(
-                        parts.store(), parts.environment());
+        authorizer = new Authorizer(parts.graphs(), sizes);
+        var once = new IdempotentExecutor(parts.store(), parts.environment());
         removeGraph = new RemoveGraph(parts);
         erase = Erase.of(parts);
-compactGraph = new CompactGraph(parts.store());
+        compactGraph = new CompactGraph(parts.store());
         deletion = new GraphDeletion(parts, removeGraph, erase);
         replaceInstance = ReplaceInstance.of(parts);
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
-        applySchemaToGraphs =
-                new ApplySchemaToGraphs(parts.store(), parts.graphs());
-        graphs =
-                new GraphUseCases(
-                        parts, authorizer, once, deletion, quotas);
+        applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
+        graphs = new GraphUseCases(parts, authorizer, once, deletion, quotas);
         schemas =
                 new SchemaUseCases(
-                        parts,
-                        authorizer,
-                        once,
-                        applySchema,
-                        applySchemaToGraphs,
-                        unfinished);
+                        parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
         branches = new BranchUseCases(parts, authorizer, once, quotas);
         rows = new RowUseCases(parts, authorizer);
         var checks = new Checks(parts.queries(), authorizer);
@@ -102,14 +92,7 @@ compactGraph = new CompactGraph(parts.store());
         access = new AccessTokens(parts.store(), parts.environment());
         tokens = new TokenUseCases(parts, authorizer, once, access);
         storage =
-                new StorageUseCases(
-                        parts,
-                        authorizer,
-                        once,
-                        sizes,
-                        deletion,
-                        erase,
-                        compactGraph);
+                new StorageUseCases(parts, authorizer, once, sizes, deletion, erase, compactGraph);
         tableKeys = new TableKeys(parts.store(), parts.environment());
         keys = new KeyUseCases(parts, authorizer, once, tableKeys);
         tables = new TableUseCases(parts, authorizer, once);

@@ -1,6 +1,7 @@
 package dev.hedgerow.simulation;
 
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
+import dev.hedgerow.simulation.erasure.ErasureScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.lease.LeaseScenario;
@@ -26,8 +27,8 @@ public final class Scenarios {
                     new UpdateScenario(),
                     new MigrationScenario(),
                     new ErasureScenario(1),
-new ErasureScenario(3),
-new LeaseScenario(),
+                    new ErasureScenario(3),
+                    new LeaseScenario(),
                     new ClusterScenario(1),
                     new ClusterScenario(3),
                     new ConsistencyScenario(1),

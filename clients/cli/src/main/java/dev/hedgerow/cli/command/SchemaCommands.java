@@ -4,6 +4,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -19,14 +20,16 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** The commands {@code schema show|plan|apply}. */
 @Command(name = "schema", description = "Show, plan and change the schema of a graph")
 public final class SchemaCommands {
     private static final String PATTERN =
             "A name with * selects every graph that matches, such as 'cust/*'";
-    private static final String ERASES = "Erase dropped types and properties from all history and all files";
-private static final int NAMES_SHOWN = 10;
+    private static final String ERASES =
+            "Erase dropped types and properties from all history and all files";
+    private static final int NAMES_SHOWN = 10;
 
     private final Session session;
 
@@ -56,7 +59,9 @@ private static final int NAMES_SHOWN = 10;
                             names = "--schema",
                             paramLabel = "FILE.pg",
                             description = "Alternative to the argument")
-                    Optional<Path> option, @Option(names = "--allow-data-loss", description = ERASES) boolean erases) throws IOException {
+                    Optional<Path> option,
+            @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
+            throws IOException {
         SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         if (isPattern(graphAddress)) {
             return planGraphs(graphAddress, schema);
@@ -82,14 +87,18 @@ private static final int NAMES_SHOWN = 10;
                     Optional<Path> option,
             @Option(names = "--yes", description = "Do not show the plan and ask first")
                     boolean yes,
-            @Option(names = "--no-wait", description = "Only start it") boolean noWait, @Option(names = "--allow-data-loss", description = ERASES) boolean erases) throws IOException { SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
+            @Option(names = "--no-wait", description = "Only start it") boolean noWait,
+            @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
+            throws IOException {
+        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         return isPattern(graphAddress)
                 ? applyToGraphs(graphAddress, schema, yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);
     }
 
     /** Read once, so that the schema which is applied is the one whose plan was confirmed. */
-    private record SchemaFile(String name, String text, boolean erases) { static SchemaFile read(Path path, boolean erases) throws IOException {
+    private record SchemaFile(String name, String text, boolean erases) {
+        static SchemaFile read(Path path, boolean erases) throws IOException {
             return new SchemaFile(path.getFileName().toString(), InputFiles.text(path), erases);
         }
     }
@@ -106,8 +115,10 @@ private static final int NAMES_SHOWN = 10;
     }
 
     private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, SchemaFile file) {
-        if (file.erases()) { throw UsageErrors.of("--allow-data-loss is for one graph: name it without a pattern"); }
-return new Schema.ChangeGraphs(
+        if (file.erases()) {
+            throw UsageErrors.of("--allow-data-loss is for one graph: name it without a pattern");
+        }
+        return new Schema.ChangeGraphs(
                 graphAddress.graph(), file.text(), Optional.of(file.name()), Optional.empty());
     }
 
@@ -232,12 +243,15 @@ return new Schema.ChangeGraphs(
         }
         String id = operation.get().id();
         int code = OperationCommands.watch(session, id);
-        return code != 0 || !file.erases() ? code : erasure(id).map(each -> OperationCommands.watch(session, each)).orElse(0);
+        return code != 0 || !file.erases()
+                ? code
+                : erasure(id).map(each -> OperationCommands.watch(session, each)).orElse(0);
     }
 
     /** The operation that erases what a completed change has dropped. */
     private Optional<String> erasure(String change) {
-        JsonNode output = JsonOutput.MAPPER.valueToTree(session.node().operations().show(change).output());
+        JsonNode output =
+                JsonOutput.MAPPER.valueToTree(session.node().operations().show(change).output());
         return output.path("erasure").stringValueOpt();
     }
 
@@ -250,7 +264,9 @@ return new Schema.ChangeGraphs(
         return new Schema.ChangeSchema(
                 file.text(),
                 Optional.of(graphAddress.branch()),
-                Optional.of(file.name()), ifVersion, Optional.of(file.erases()));
+                Optional.of(file.name()),
+                ifVersion,
+                Optional.of(file.erases()));
     }
 
     private void print(Schema.Plan plan) {
@@ -258,7 +274,10 @@ return new Schema.ChangeGraphs(
         if (!plan.refusals().isEmpty()) {
             session.print("%s cannot be migrated to this schema:".formatted(where));
             plan.details().forEach(step -> session.print("  " + text(step)));
-            session.print(plan.details().stream().anyMatch(step -> step.category().equals("hard drop")) ? "This prevents it:" : "These rows prevent it:");
+            session.print(
+                    plan.details().stream().anyMatch(step -> step.category().equals("hard drop"))
+                            ? "This prevents it:"
+                            : "These rows prevent it:");
             for (Violation refusal : plan.refusals()) {
                 session.print("  " + refusal);
             }

@@ -212,7 +212,8 @@ final class GraphUpdate {
                 text,
                 Optional.of(on),
                 Optional.of(context.schemaFile().toString()),
-                Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** What a load would change; with another schema, on a branch that is deleted again. */

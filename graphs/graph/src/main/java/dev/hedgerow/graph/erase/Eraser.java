@@ -21,7 +21,9 @@ import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
@@ -67,24 +69,36 @@ public final class Eraser {
 
     /** See {@code Erasure.plan}. */
     public Optional<String> plan(Transaction tx, String branch, List<SchemaStep> steps) {
-        refuse(obstacles(tx, branch, steps), "The values cannot be erased, and nothing was changed");
+        refuse(
+                obstacles(tx, branch, steps),
+                "The values cannot be erased, and nothing was changed");
         return new DroppedParts(graph, schemas()).of(steps).map(subject -> plan(tx, subject));
     }
 
     /** See {@code Erasure.obstacles}. */
     public List<Violation> obstacles(Reader reader, String branch, List<SchemaStep> steps) {
         var dropped = new DroppedParts(graph, schemas());
-        return dropped.of(steps).map(subject -> dropped.obstacles(reader, subject, Optional.of(branch))).orElse(List.of());
+        return dropped.of(steps)
+                .map(subject -> dropped.obstacles(reader, subject, Optional.of(branch)))
+                .orElse(List.of());
     }
 
     /** See {@code Erasure.check}. */
     public void check(Reader reader) {
-        subject(reader).ifPresent(subject -> refuse(new DroppedParts(graph, schemas()).obstacles(reader, subject, Optional.empty()), "Nothing was erased"));
+        subject(reader)
+                .ifPresent(subject ->
+                        refuse(
+                                new DroppedParts(graph, schemas())
+                                        .obstacles(reader, subject, Optional.empty()),
+                                "Nothing was erased"));
     }
 
     private static void refuse(List<Violation> obstacles, String outcome) {
         if (!obstacles.isEmpty()) {
-            throw HedgerowException.refused(Failure.SCHEMA_INVALID, "%s. %s".formatted(outcome, obstacles.getFirst()), obstacles);
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "%s. %s".formatted(outcome, obstacles.getFirst()),
+                    obstacles);
         }
     }
 

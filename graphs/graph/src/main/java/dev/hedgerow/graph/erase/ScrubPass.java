@@ -75,7 +75,8 @@ final class ScrubPass {
                 scrubRows(space, type);
             }
             scrubBackfill(space);
-hasFound |= new LogScrubber(graph, traces, edits, this::versions, space, ownMessage)
+            hasFound |=
+                    new LogScrubber(graph, traces, edits, this::versions, space, ownMessage)
                             .run(branch != null);
             edits.flush();
         }
@@ -136,12 +137,21 @@ hasFound |= new LogScrubber(graph, traces, edits, this::versions, space, ownMess
         }
     }
 
-    /** The progress of a schema change has the key of a row, without its type. It can begin again. */
+    /**
+     * The progress of a schema change has the key of a row, without its type. It can begin again.
+     */
     private void scrubBackfill(BranchKeys space) {
         for (Version version : versions(KeyRange.single(space.migration()))) {
-            version.value().map(Tuple::decode).filter(at -> traces.hasRows() && !at.isNull(1))
-                    .map(at -> version.with(Optional.of(Tuple.of(at.number(0), null, at.number(2)).encode())))
-                    .ifPresent(next -> edits.add(INDEXES, 0, next.key().bytes().length, tx -> tx.rewrite(next)));
+            version.value()
+                    .map(Tuple::decode)
+                    .filter(at -> traces.hasRows() && !at.isNull(1))
+                    .map(at ->
+                            version.with(
+                                    Optional.of(
+                                            Tuple.of(at.number(0), null, at.number(2)).encode())))
+                    .ifPresent(next ->
+                            edits.add(
+                                    INDEXES, 0, next.key().bytes().length, tx -> tx.rewrite(next)));
         }
     }
 

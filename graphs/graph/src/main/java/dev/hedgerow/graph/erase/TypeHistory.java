@@ -2,7 +2,6 @@ package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
@@ -22,7 +21,7 @@ final class TypeHistory {
 
     TypeHistory(Reader now, GraphContext graph) {
         versions = new SchemaHistory(graph).all(now);
-for (Schema schema : versions) {
+        for (Schema schema : versions) {
             Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
                     .forEach(type ->
                             types.computeIfAbsent(type.number(), _ -> new ArrayList<>()).add(type));

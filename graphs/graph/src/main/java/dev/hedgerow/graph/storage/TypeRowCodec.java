@@ -87,7 +87,7 @@ public final class TypeRowCodec {
         return rewritten;
     }
 
-        /** The stored elements of a row by number of the property, whatever its schema version. */
+    /** The stored elements of a row by number of the property, whatever its schema version. */
     public static Map<Integer, @Nullable Object> elements(byte[] row) {
         Tuple stored = Tuple.decode(row, 1);
         var elements = new LinkedHashMap<Integer, @Nullable Object>();
@@ -110,11 +110,11 @@ public final class TypeRowCodec {
             kept.add(properties.contains(number) ? null : element);
         });
         byte[] next = stored(Tuple.ofAll(kept));
-next[0] = row[0];
-return Optional.of(next);
+        next[0] = row[0];
+        return Optional.of(next);
     }
 
-/** The commit that wrote a row. */
+    /** The commit that wrote a row. */
     public static CommitTimestamp version(Entry row) {
         if (row.value().length == 0 || row.value()[0] != REWRITTEN) {
             return row.stamp();

@@ -112,17 +112,18 @@ public final class Node implements AutoCloseable {
         tables.scheduleMaintenance();
         useCases.storage().scheduleExpiry();
         runner = runner(operations, configuration);
-runner.start(identity.instance(), identity.incarnation());
+        runner.start(identity.instance(), identity.incarnation());
         var deleted = new DeletedGraphs(store, graphs);
-meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
-volumeId = volume.id();
+        meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
+        volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
     }
 
     private OperationsRunner runner(Operations operations, NodeConfiguration configuration) {
-        return new OperationsRunner(operations, operationTypes(queries), configuration.workers(), Failpoints.none());
+        return new OperationsRunner(
+                operations, operationTypes(queries), configuration.workers(), Failpoints.none());
     }
 
     private Heartbeat startHeartbeat(Instance self) {

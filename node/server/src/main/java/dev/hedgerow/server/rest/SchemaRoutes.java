@@ -5,6 +5,7 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.Schema.ChangeGraphs;
 import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
@@ -58,13 +59,19 @@ final class SchemaRoutes {
                 RestContext.branch(body.on()),
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),
-                body.ifVersion(), body.allowDataLoss().orElse(false), call.key());
+                body.ifVersion(),
+                body.allowDataLoss().orElse(false),
+                call.key());
     }
 
     private Reply plan(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
         var requested = wanted(call);
-var plannedMigration = restContext.useCases().schemas().plan(principal, RestContext.graph(call), requested);
+        var plannedMigration =
+                restContext
+                        .useCases()
+                        .schemas()
+                        .plan(principal, RestContext.graph(call), requested);
         return Reply.ok(plan(plannedMigration, requested.allowDataLoss(), Optional.empty()));
     }
 
@@ -83,7 +90,8 @@ var plannedMigration = restContext.useCases().schemas().plan(principal, RestCont
                         .map(id -> restContext.useCases().operations().show(principal, id))
                         .map(OperationViews::seen);
         return Reply.json(
-                operation.isPresent() ? 202 : 200, plan(startedMigration.planned(), false, operation));
+                operation.isPresent() ? 202 : 200,
+                plan(startedMigration.planned(), false, operation));
     }
 
     /** Plans a page of graphs, so that a request is short whatever their number. */
@@ -131,7 +139,9 @@ var plannedMigration = restContext.useCases().schemas().plan(principal, RestCont
     }
 
     private static Schema.Plan plan(
-            SchemaUseCases.PlannedMigration plannedMigration, boolean erases, Optional<Operation> operation) {
+            SchemaUseCases.PlannedMigration plannedMigration,
+            boolean erases,
+            Optional<Operation> operation) {
         return new Schema.Plan(
                 plannedMigration.graph(),
                 plannedMigration.branch(),
@@ -142,7 +152,11 @@ var plannedMigration = restContext.useCases().schemas().plan(principal, RestCont
                         .map(each ->
                                 new Schema.Step(
                                         each.step().toString(),
-                                        erases && each.step().category() == SchemaStep.Category.SOFT_DROP ? "hard drop" : each.step().category().toString(),
+                                        erases
+                                                        && each.step().category()
+                                                                == SchemaStep.Category.SOFT_DROP
+                                                ? "hard drop"
+                                                : each.step().category().toString(),
                                         each.rows(),
                                         each.obstacles(),
                                         each.complete()))

@@ -71,7 +71,8 @@ final class StorageRoutes {
                                 .retain(
                                         principal,
                                         RestContext.graph(call),
-                                        days.map(Duration::ofDays))));
+                                        days.map(Duration::ofDays),
+                                        call.key())));
     }
 
     private Reply compact(Call call) {

@@ -115,6 +115,7 @@ paths:
       operationId: retainGraph
       description: |
         Sets how long old commits stay readable. A shorter retention makes them unreadable within minutes, permanently.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RetainGraph"}}}}
       responses:
         "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
@@ -1582,6 +1583,7 @@ components:
         "on": {type: string, description: "A branch. Default: `main`."}
         file: {type: string, description: "The file name in error messages"}
         ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
+        allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
       additionalProperties: false
     ChangedRow:
       description: "A row with the same key and other values in both results."
@@ -2805,7 +2807,7 @@ components:
       required: [step, category, rows, obstacles, complete]
       properties:
         step: {type: string, description: "Its line in `steps`"}
-        category: {type: string, enum: [additive, checked, converting, "soft drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values."}
+        category: {type: string, enum: [additive, checked, converting, "soft drop", "hard drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values, and after a `hard drop` none."}
         rows: {type: integer, description: "The number of rows that it reads, rewrites or hides"}
         obstacles: {type: integer, description: "The number of problems that prevent it"}
         complete: {type: boolean, description: "False if there were too many rows to search all for obstacles"}

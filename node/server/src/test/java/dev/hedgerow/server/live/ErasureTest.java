@@ -170,11 +170,15 @@ final class ErasureTest {
     }
 
     private static Answer apply(LiveServer server, String branch, String schema, boolean hard) {
-        return server.post(GRAPH + "/schema/apply", Map.of("schema", schema, "on", branch, "allowDataLoss", hard));
+        return server.post(
+                GRAPH + "/schema/apply",
+                Map.of("schema", schema, "on", branch, "allowDataLoss", hard));
     }
 
     private static JsonNode applied(LiveServer server, String branch, String schema, boolean hard) {
-        return report(server, ok(apply(server, branch, schema, hard)).json().at("/operation/id").asString());
+        return report(
+                server,
+                ok(apply(server, branch, schema, hard)).json().at("/operation/id").asString());
     }
 
     @Test
@@ -182,13 +186,24 @@ final class ErasureTest {
         try (var server = new LiveServer(folder)) {
             String commit = fill(server);
             ok(server.post(GRAPH + "/release", Map.of("action", "follow")));
-            applied(server, "main", SCHEMA.replace("mail: String?", "post: [String]? @rename_from(\"mail\") @convert(\"[mail]\")").replace("@unique", ""), false);
+            applied(
+                    server,
+                    "main",
+                    SCHEMA.replace(
+                                    "mail: String?",
+                                    "post: [String]? @rename_from(\"mail\") @convert(\"[x IN [mail] WHERE x IS NOT NULL]\")")
+                            .replace("@unique", ""),
+                    false);
             String without = SCHEMA.replace("mail: String? @unique", "");
 
-            assertThat(apply(server, "main", without, true).body()).contains("the branch 'open' still has it");
+            assertThat(apply(server, "main", without, true).body())
+                    .contains("the branch 'open' still has it");
             applied(server, "open", without, false);
             assertThat(everything(server, commit)).contains(VALUE);
-            JsonNode report = report(server, applied(server, "main", without, true).get("erasure").asString());
+            JsonNode report =
+                    report(
+                            server,
+                            applied(server, "main", without, true).get("erasure").asString());
 
             assertThat(report.get("erased").asString()).isEqualTo("Customer.post");
             assertThat(files(server, VALUE)).isEmpty();
@@ -198,20 +213,43 @@ final class ErasureTest {
 
     @Test
     void G12_erasureFollowsANodeAndATypeThroughAChangeOfTheKey() throws IOException {
-        String schema = "node Customer { id: String @key  mail: String }\nnode Other { n: I64 @key }\nedge Knows: Customer -> Customer";
+        String schema =
+                "node Customer { id: String @key  mail: String }\nnode Other { n: I64 @key }\nedge Knows: Customer -> Customer";
         try (var server = new LiveServer(folder)) {
             ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", schema)));
-            String first = query(server, "main", "CREATE (:Customer {id: 'second-one', mail: 'a'})-[:Knows]->(:Customer {id: '%s', mail: '%s'})".formatted(KEY, VALUE)).text("commit");
-            applied(server, "main", schema.replace("@key  mail: String", " mail: String @key"), false);
+            String first =
+                    query(
+                                    server,
+                                    "main",
+                                    "CREATE (:Customer {id: 'second-one', mail: 'a'})-[:Knows]->(:Customer {id: '%s', mail: '%s'})"
+                                            .formatted(KEY, VALUE))
+                            .text("commit");
+            applied(
+                    server,
+                    "main",
+                    schema.replace("@key  mail: String", " mail: String @key"),
+                    false);
 
-            report(server, ok(server.post(GRAPH + "/erase", Map.of("type", "Customer", "key", List.of(VALUE)))).text("id"));
+            report(
+                    server,
+                    ok(server.post(
+                                    GRAPH + "/erase",
+                                    Map.of("type", "Customer", "key", List.of(VALUE))))
+                            .text("id"));
 
             assertThat(files(server, KEY)).isEmpty();
             assertThat(files(server, VALUE)).isEmpty();
-            assertThat(everything(server, first)).isEqualTo(everything(server, "main")).contains("second-one");
-            assertThat(server.get(GRAPH).json().get("counts")).hasToString("{\"Customer\":1,\"Other\":0,\"Knows\":0}");
+            assertThat(everything(server, first))
+                    .isEqualTo(everything(server, "main"))
+                    .contains("second-one");
+            assertThat(server.get(GRAPH).json().get("counts"))
+                    .hasToString("{\"Customer\":1,\"Other\":0,\"Knows\":0}");
 
-            report(server, applied(server, "main", "node Other { n: I64 @key }", true).get("erasure").asString());
+            report(
+                    server,
+                    applied(server, "main", "node Other { n: I64 @key }", true)
+                            .get("erasure")
+                            .asString());
 
             assertThat(files(server, "second-one")).isEmpty();
             assertThat(everything(server, first)).isEqualTo("[]");
@@ -224,15 +262,35 @@ final class ErasureTest {
         String without = "node Customer { id: String @key  note: String? }";
         try (var server = new LiveServer(folder)) {
             ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", schema)));
-            String first = query(server, "main", "CREATE (:Customer {id: 'a', mail: '%s', n: 7})".formatted(VALUE)).text("commit");
-            String writer = server.post("/v1/tokens", Map.of("name", "w", "right", "write")).text("token");
-            assertThat(server.ask(writer, "POST", GRAPH + "/schema/apply", Map.of("schema", without, "allowDataLoss", true)).status()).isEqualTo(403);
+            String first =
+                    query(
+                                    server,
+                                    "main",
+                                    "CREATE (:Customer {id: 'a', mail: '%s', n: 7})"
+                                            .formatted(VALUE))
+                            .text("commit");
+            String writer =
+                    server.post("/v1/tokens", Map.of("name", "w", "right", "write")).text("token");
+            assertThat(
+                            server.ask(
+                                            writer,
+                                            "POST",
+                                            GRAPH + "/schema/apply",
+                                            Map.of("schema", without, "allowDataLoss", true))
+                                    .status())
+                    .isEqualTo(403);
 
             report(server, applied(server, "main", without, true).get("erasure").asString());
 
-            assertThat(query(server, first, "MATCH (c) RETURN c.id, c.mail, c.n, c.n IS NULL").json().get("rows")).hasToString("[[\"a\",null,null,true]]");
+            assertThat(
+                            query(server, first, "MATCH (c) RETURN c.id, c.mail, c.n, c.n IS NULL")
+                                    .json()
+                                    .get("rows"))
+                    .hasToString("[[\"a\",null,null,true]]");
             assertThat(ok(server.get(GRAPH + "/export?at=" + first)).body()).doesNotContain(VALUE);
-            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).status()).as("every new commit satisfies its schema").isBetween(400, 499);
+            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).status())
+                    .as("every new commit satisfies its schema")
+                    .isBetween(400, 499);
         }
     }
 

@@ -486,8 +486,11 @@ class OpenapiLiveTest {
         private void removal() {
             String graph = "/v1/graphs/tour";
             recorded("showGraphStorage", server.get(graph + "/storage"));
-            recorded("retainGraph", server.ask(server.token(), "PUT", graph + "/retention", Map.of("days", 9)));
-            server.ended(recorded("compactGraph", server.post(graph + "/compact", null)).text("id"));
+            recorded(
+                    "retainGraph",
+                    server.ask(server.token(), "PUT", graph + "/retention", Map.of("days", 9)));
+            server.ended(
+                    recorded("compactGraph", server.post(graph + "/compact", null)).text("id"));
             var node = Map.of("type", "Town", "key", List.of("A"));
             server.ended(recorded("eraseNode", server.post(graph + "/erase", node)).text("id"));
             server.ended(recorded("deleteGraph", server.delete(graph)).text("id"));

@@ -98,7 +98,8 @@ class TokenScopeTest {
                     var answer = asked(agent, route, graph);
 
                     boolean isOfTheTenant =
-                            (route.method() + route.path()).matches(".*/(rename|fork|undelete)|PUT.*/dump");
+                            (route.method() + route.path())
+                                    .matches(".*/(rename|fork|undelete)|PUT.*/dump");
                     assertThat(answer.code())
                             .as("%s %s: %s", route.method(), route.path(), answer)
                             .isEqualTo(isOfTheTenant ? "forbidden" : "graph_not_found");

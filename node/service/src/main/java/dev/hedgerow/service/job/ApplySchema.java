@@ -7,14 +7,18 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operation that migrates a branch to another schema. It checks and converts the stored rows if
@@ -25,12 +29,15 @@ import java.util.Optional;
 public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final Graphs graphs;
     private final UnfinishedChange unfinished;
-private final Erase erase;
+    private final Erase erase;
     private final Failpoints<ApplyStep> failpoints;
 
     public ApplySchema(
-            Graphs graphs, UnfinishedChange unfinished, Erase erase, Failpoints<ApplyStep> failpoints) {
-this.erase = erase;
+            Graphs graphs,
+            UnfinishedChange unfinished,
+            Erase erase,
+            Failpoints<ApplyStep> failpoints) {
+        this.erase = erase;
         this.graphs = graphs;
         this.unfinished = unfinished;
         this.failpoints = failpoints;
@@ -40,16 +47,22 @@ this.erase = erase;
      * The stored request.
      *
      * @param ifVersion the version that the branch must follow; 0 for any
- * @param allowDataLoss whether what it drops is erased from all history
- */
-public record Request(String graph, String branch, String schema, int ifVersion, boolean allowDataLoss) {}
+     * @param allowDataLoss whether what it drops is erased from all history
+     */
+    public record Request(
+            String graph, String branch, String schema, int ifVersion, boolean allowDataLoss) {}
 
     /**
- * The result, for messages.
- *
- * @param erasure the operation that erases the dropped values
- */
-    record AppliedSchema(String branch, int version, List<String> steps, long rowsIndexed, @Nullable String erasure) {}
+     * The result, for messages.
+     *
+     * @param erasure the operation that erases the dropped values
+     */
+    record AppliedSchema(
+            String branch,
+            int version,
+            List<String> steps,
+            long rowsIndexed,
+            @Nullable String erasure) {}
 
     @Override
     public String kind() {
@@ -103,7 +116,12 @@ public record Request(String graph, String branch, String schema, int ifVersion,
         steps.run("clear", () -> graph.dropIndexEntries(request.branch(), changed.dropped()));
         failpoints.reached(ApplyStep.CLEARED);
         steps.output(
-                new AppliedSchema(request.branch(), changed.version(), changed.steps(), indexed, erase.after(steps.id()).map(OperationId::value).orElse(null)));
+                new AppliedSchema(
+                        request.branch(),
+                        changed.version(),
+                        changed.steps(),
+                        indexed,
+                        erase.after(steps.id()).map(OperationId::value).orElse(null)));
     }
 
     /** Frees the writers from a pending schema, unless the operation will continue with it. */
@@ -133,9 +151,11 @@ public record Request(String graph, String branch, String schema, int ifVersion,
                 UnfinishedChange.CHANGE,
                 SchemaMigrationResult.class,
                 tx -> {
-                    SchemaMigrationResult changed = request.allowDataLoss()
-                            ? dropHard(tx, graph, request, steps)
-                            : graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
+                    SchemaMigrationResult changed =
+                            request.allowDataLoss()
+                                    ? dropHard(tx, graph, request, steps)
+                                    : graph.changeSchema(
+                                            tx, request.branch(), requested, ifVersion, actor);
                     return unfinished
                             .find(tx, this, request.graph(), request.branch(), changed.before())
                             .map(earlier -> together(earlier, changed))
@@ -143,13 +163,20 @@ public record Request(String graph, String branch, String schema, int ifVersion,
                 });
     }
 
-    private SchemaMigrationResult dropHard(Transaction tx, Graph graph, Request request, Steps steps) {
+    private SchemaMigrationResult dropHard(
+            Transaction tx, Graph graph, Request request, Steps steps) {
         Schema requested = Schemas.parse("schema", request.schema());
         SchemaMigrationResult.Preview plan = graph.planSchema(request.branch(), requested, 0);
-        erase.afterDrop(tx, graph, request.branch(), plan.steps().stream().map(SchemaMigrationResult.Assessment::step).toList(), steps);
+        erase.afterDrop(
+                tx,
+                graph,
+                request.branch(),
+                plan.steps().stream().map(SchemaMigrationResult.Assessment::step).toList(),
+                steps);
         // a merge in between would make it another plan
         int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
-        return graph.changeSchema(tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
+        return graph.changeSchema(
+                tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
     }
 
     /** Combines the unfinished migration and this one into one result. */

@@ -78,7 +78,11 @@ public final class Copies {
         record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
     }
 
-    public static void recordDump(Store store, GraphId source, String actor) { store.transact(tx -> { record(tx, source, DUMP, "made by " + actor); return source; });
+    public static void recordDump(Store store, GraphId source, String actor) {
+        store.transact(tx -> {
+            record(tx, source, DUMP, "made by " + actor);
+            return source;
+        });
     }
 
     private static void record(Transaction tx, GraphId source, String kind, String detail) {

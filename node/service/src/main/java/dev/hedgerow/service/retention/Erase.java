@@ -1,32 +1,37 @@
 package dev.hedgerow.service.retention;
 
-import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.review.ReviewEraser;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -75,19 +80,29 @@ public final class Erase implements OperationType<Erase.Request> {
     record Lines(List<String> lines) {}
 
     /**
-     * Plans the erasure of what a schema change drops, in the transaction that begins the change. The
-     * new operation waits for the current one.
+     * Plans the erasure of what a schema change drops, in the transaction that begins the change.
+     * The new operation waits for the current one.
      */
-    public void afterDrop(Transaction tx, Graph graph, String branch, List<SchemaStep> dropped, Steps steps) {
+    public void afterDrop(
+            Transaction tx, Graph graph, String branch, List<SchemaStep> dropped, Steps steps) {
         String id = steps.id().value();
-        Origin origin = Origin.of(steps.origin().actor(), steps.origin().tenant()).withParent(steps.id());
-        graphs.erasure(graph.id(), id).plan(tx, branch, dropped)
-                .ifPresent(subject -> operations.enqueue(tx, this, new Request(graph.id().value(), graph.entry().name(), id, subject), origin));
+        Origin origin =
+                Origin.of(steps.origin().actor(), steps.origin().tenant()).withParent(steps.id());
+        graphs.erasure(graph.id(), id)
+                .plan(tx, branch, dropped)
+                .ifPresent(subject ->
+                        operations.enqueue(
+                                tx,
+                                this,
+                                new Request(graph.id().value(), graph.entry().name(), id, subject),
+                                origin));
     }
 
     /** The operation that {@link #afterDrop} has created. */
     public Optional<OperationId> after(OperationId change) {
-        return operations.children(change, Page.Request.first(1)).items().stream().findFirst().map(Operation::id);
+        return operations.children(change, Page.Request.first(1)).items().stream()
+                .findFirst()
+                .map(Operation::id);
     }
 
     /** The erasures of one graph. */
@@ -138,7 +153,7 @@ public final class Erase implements OperationType<Erase.Request> {
         String actor = steps.origin().actor();
         if (!isWhole) {
             steps.commit("check", erasure::check);
-Supplier<List<String>> rows =
+            Supplier<List<String>> rows =
                     () ->
                             erasure.run(
                                     actor,

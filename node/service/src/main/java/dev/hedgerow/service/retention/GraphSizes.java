@@ -1,6 +1,5 @@
 package dev.hedgerow.service.retention;
 
-import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -9,6 +8,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;

@@ -105,7 +105,10 @@ class ApplySchemaTest {
 
         private ApplySchema type(Graphs graphs, Failpoints<ApplyStep> failpoints) {
             return new ApplySchema(
-                    graphs, new UnfinishedChange(new Operations(store, environment)), EraseTest.erase(store, graphs, environment), failpoints);
+                    graphs,
+                    new UnfinishedChange(new Operations(store, environment)),
+                    EraseTest.erase(store, graphs, environment),
+                    failpoints);
         }
 
         /** Runs a process until the operation has ended or the process was killed. */

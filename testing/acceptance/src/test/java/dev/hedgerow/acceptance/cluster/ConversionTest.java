@@ -79,7 +79,11 @@ class ConversionTest {
         return client.graph("g")
                 .applySchema(
                         new Schema.ChangeSchema(
-                                schema, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()))
+                                schema,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))
                 .operation()
                 .orElseThrow()
                 .id();

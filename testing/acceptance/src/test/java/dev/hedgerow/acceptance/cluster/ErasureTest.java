@@ -1,9 +1,29 @@
 package dev.hedgerow.acceptance.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Task;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Hard drops and erasures on packaged nodes that are killed in every step. */
 @Timeout(900)
 @LongTier
@@ -12,8 +32,10 @@ class ErasureTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String VALUE = "vZ3p9-marker-value";
     private static final String KEY = "kQ7x2-marker-key";
-    private static final String KEPT = "node Item { id: String @key  n: I64? }\nedge Has: Item -> Item";
-    private static final String SCHEMA = KEPT.replace("n: I64?", "n: I64?  mail: String? @unique  note: String? @index");
+    private static final String KEPT =
+            "node Item { id: String @key  n: I64? }\nedge Has: Item -> Item";
+    private static final String SCHEMA =
+            KEPT.replace("n: I64?", "n: I64?  mail: String? @unique  note: String? @index");
     private static final int ROWS = 12_000;
 
     /** The log of slow queries is not erased. */
@@ -23,7 +45,9 @@ class ErasureTest {
 
     @Test
     void G12_erasuresContinueAfterKillsOfTheirNode() {
-        try (var node = new PackagedNode(PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT, FLAGS)) {
+        try (var node =
+                new PackagedNode(
+                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT, FLAGS)) {
             node.keepPort();
             node.start();
             survives(List.of(node), () -> node.client(PATIENCE));
@@ -32,7 +56,8 @@ class ErasureTest {
 
     @Test
     void G12_erasuresContinueAfterKillsOfThreeNodes() {
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT, FLAGS)) {
+        try (var cluster =
+                new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT, FLAGS)) {
             cluster.start();
             survives(cluster.nodes(), () -> cluster.client(0, PATIENCE));
         }
@@ -40,36 +65,80 @@ class ErasureTest {
 
     private void survives(List<PackagedNode> nodes, Supplier<HedgerowClient> clients) {
         var _ = clients.get().graphs().create("g", SCHEMA);
-        String fill = "CREATE (hub:Item {id: '%s'}) WITH hub UNWIND range(1, %d) AS i CREATE (hub)-[:Has]->(:Item {id: toString(i), mail: '%s' + i, note: '%3$s'})";
-        String first = clients.get().graph("g").query(Query.of(fill.formatted(KEY, ROWS, VALUE))).commit();
+        String fill =
+                "CREATE (hub:Item {id: '%s'}) WITH hub UNWIND range(1, %d) AS i CREATE (hub)-[:Has]->(:Item {id: toString(i), mail: '%s' + i, note: '%3$s'})";
+        String first =
+                clients.get().graph("g").query(Query.of(fill.formatted(KEY, ROWS, VALUE))).commit();
 
         String node = clients.get().graphs().erase("g", "Item", List.of(KEY)).id();
         int kills = killInSteps(nodes, clients, node);
         assertGone(nodes, KEY);
 
-        var drop = new Schema.ChangeSchema(KEPT, Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(true));
-        kills += killInSteps(nodes, clients, clients.get().graph("g").applySchema(drop).operation().orElseThrow().id());
-        Operation newest = clients.get().operations().list(Optional.of("g"), Optional.empty(), Optional.of(1), Optional.empty()).operations().getFirst();
+        var drop =
+                new Schema.ChangeSchema(
+                        KEPT,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(true));
+        kills +=
+                killInSteps(
+                        nodes,
+                        clients,
+                        clients.get().graph("g").applySchema(drop).operation().orElseThrow().id());
+        Operation newest =
+                clients.get()
+                        .operations()
+                        .list(Optional.of("g"), Optional.empty(), Optional.of(1), Optional.empty())
+                        .operations()
+                        .getFirst();
         assertThat(newest.kind()).isEqualTo("erase");
         kills += killInSteps(nodes, clients, newest.id());
         assertGone(nodes, VALUE);
 
         System.out.println(kills + " kills");
         assertThat(kills).isGreaterThan(2);
-        assertThat(clients.get().graph("g").query(Query.of("MATCH (i:Item) RETURN count(i), count(i.mail)").at(first)).rows()).hasToString("[[%d, 0]]".formatted(ROWS));
+        assertThat(
+                        clients.get()
+                                .graph("g")
+                                .query(
+                                        Query.builder(
+                                                        "MATCH (i:Item) RETURN count(i), count(i.mail)")
+                                                .at(first)
+                                                .build())
+                                .rows())
+                .hasToString("[[%d, 0]]".formatted(ROWS));
     }
 
     /** Kills all nodes once in each step that it sees running, after a write. Returns how often. */
-    private static int killInSteps(List<PackagedNode> nodes, Supplier<HedgerowClient> clients, String id) {
+    private static int killInSteps(
+            List<PackagedNode> nodes, Supplier<HedgerowClient> clients, String id) {
         var interrupted = new TreeSet<String>();
         HedgerowClient client = clients.get();
         Operation now = client.operations().show(id);
         for (; !now.ended(); now = client.operations().show(id)) {
-            if (now.steps().stream().anyMatch(step -> step.state().equals("running") && interrupted.add(step.name()))) {
-                var _ = client.graph("g").mutate("main", List.of(Row.upsert("Item", Map.of("id", "1", "n", interrupted.size()))), Optional.empty());
+            if (now.steps().stream()
+                    .anyMatch(step ->
+                            step.state().equals("running") && interrupted.add(step.name()))) {
+                var _ =
+                        client.graph("g")
+                                .mutate(
+                                        "main",
+                                        List.of(
+                                                Row.upsert(
+                                                        "Item",
+                                                        Map.of(
+                                                                "id",
+                                                                "1",
+                                                                "n",
+                                                                interrupted.size()))),
+                                        Optional.empty());
                 nodes.forEach(PackagedNode::kill);
                 // a member starts only with a majority
-                nodes.stream().map(each -> Task.start(ENVIRONMENT.threads(), "start", each::start)).toList().forEach(Task::await);
+                nodes.stream()
+                        .map(each -> Task.start(ENVIRONMENT.threads(), "start", each::start))
+                        .toList()
+                        .forEach(Task::await);
                 client = clients.get();
             }
         }

@@ -1,13 +1,47 @@
 package dev.hedgerow.simulation.erasure;
 
 import dev.hedgerow.files.Row;
-import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
-/** One client drops a property and erases a node, in recorded steps. Another one counts a row up. */
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.simulation.WorkloadStatistics;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * One client drops a property and erases a node, in recorded steps. Another one counts a row up.
+ */
 final class ErasureClients {
     private static final String SECRET = "secret";
-    private static final String WITH = "node P { name: String @key  n: I64?  mail: String? @unique  note: String? @index }\nedge Knows: P -> P";
+    private static final String WITH =
+            "node P { name: String @key  n: I64?  mail: String? @unique  note: String? @index }\nedge Knows: P -> P";
     private static final String WITHOUT = WITH.replace("mail: String? @unique", "");
     private static final Key STEP = new Subspace(100, "test").key("step");
     private static final SourceLocation PLACE = new SourceLocation("test", 1);
@@ -29,17 +63,38 @@ final class ErasureClients {
     }
 
     private static Row person(Map<String, Object> values) {
-        return new Row.NodeRow(PLACE, RowOperation.MERGE, "P", Optional.empty(), Optional.empty(), new TreeMap<>(values));
+        return new Row.NodeRow(
+                PLACE,
+                RowOperation.MERGE,
+                "P",
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(values));
     }
 
     void begin(Store store, Environment environment) {
-        Graph graph = new Graphs(store, environment).create(new CreateGraph("t", "g", WITH, "g.pg", "ann"));
+        Graph graph =
+                new Graphs(store, environment)
+                        .create(new CreateGraph("t", "g", WITH, "g.pg", "ann"));
         for (int i = 0; i < 3; i++) {
-            Row knows = new Row.EdgeRow(PLACE, RowOperation.UPSERT, "Knows", Optional.empty(), List.of("counter"), List.of(SECRET), Optional.empty(), Map.of());
-            List<Row> rows = List.of(
-                    person(Map.of("name", "counter", "n", next, "mail", SECRET + i)),
-                    person(Map.of("name", SECRET, "note", SECRET + i)), knows);
-            written.put(graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow().commit(), next++);
+            Row knows =
+                    new Row.EdgeRow(
+                            PLACE,
+                            RowOperation.UPSERT,
+                            "Knows",
+                            Optional.empty(),
+                            List.of("counter"),
+                            List.of(SECRET),
+                            Optional.empty(),
+                            Map.of());
+            List<Row> rows =
+                    List.of(
+                            person(Map.of("name", "counter", "n", next, "mail", SECRET + i)),
+                            person(Map.of("name", SECRET, "note", SECRET + i)),
+                            knows);
+            written.put(
+                    graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow().commit(),
+                    next++);
         }
         id = Optional.of(graph.id());
     }
@@ -58,7 +113,11 @@ final class ErasureClients {
             environment.clock().sleep(pause);
             long value = next++;
             attempt(() -> {
-                var request = WriteRequest.of(Branch.MAIN, List.of(person(Map.of("name", "counter", "n", value))), "bob");
+                var request =
+                        WriteRequest.of(
+                                Branch.MAIN,
+                                List.of(person(Map.of("name", "counter", "n", value))),
+                                "bob");
                 written.put(graphs.open(id.orElseThrow()).write(request).orThrow().commit(), value);
                 counts.acknowledge();
             });
@@ -78,7 +137,12 @@ final class ErasureClients {
             work.run();
         } catch (HedgerowException e) {
             complaint = e.toString();
-            InvariantViolation.unless(e.failure() != Failure.CORRUPT && (e.failure().kind().ours() || e.failure() == Failure.TRANSACTION_CONFLICT), "a client failed: %s", e);
+            InvariantViolation.unless(
+                    e.failure() != Failure.CORRUPT
+                            && (e.failure().kind().ours()
+                                    || e.failure() == Failure.TRANSACTION_CONFLICT),
+                    "a client failed: %s",
+                    e);
             counts.refuse();
         }
     }
@@ -125,7 +189,10 @@ final class ErasureClients {
             return;
         }
         Schema without = Schemas.parse("g.pg", WITHOUT);
-        var steps = graph.planSchema(Branch.MAIN, without, 0).steps().stream().map(SchemaMigrationResult.Assessment::step).toList();
+        var steps =
+                graph.planSchema(Branch.MAIN, without, 0).steps().stream()
+                        .map(SchemaMigrationResult.Assessment::step)
+                        .toList();
         var _ = erasure.plan(tx, Branch.MAIN, steps);
         var _ = graph.changeSchema(tx, Branch.MAIN, without, Optional.empty(), "ann");
     }
@@ -133,18 +200,35 @@ final class ErasureClients {
     /** No version has the secret, and every commit still has the rest, however old it is. */
     void check(Store store, Environment environment) {
         Graph graph = new Graphs(store, environment).open(id.orElseThrow());
-        for (Store.Version version : store.versions().scan(graph.keys(), store.versions().settle(_ -> {}))) {
-            String text = version.key() + new String(version.value().orElse(new byte[0]), StandardCharsets.UTF_8);
+        for (Store.Version version :
+                store.versions().scan(graph.keys(), store.versions().settle(_ -> {}))) {
+            String text =
+                    version.key()
+                            + new String(
+                                    version.value().orElse(new byte[0]), StandardCharsets.UTF_8);
             InvariantViolation.unless(!text.contains(SECRET), "%s was not erased", text);
         }
-        new TreeMap<>(written).forEach((commit, value) -> {
-            try (GraphView view = graph.view(new ViewAddress.AtCommit(commit))) {
-                Object found = view.node(EntityKey.NodeKey.of("P", "counter")).orElseThrow().properties().get("n");
-                long rows = view.count(view.schema().nodes().getFirst()) + view.count(view.schema().edges().getFirst());
-                InvariantViolation.unless(value.equals(found) && rows == 1, "%s has %s in %d rows, not %d", commit, found, rows, value);
-                counts.recover(1);
-            }
-        });
+        new TreeMap<>(written)
+                .forEach((commit, value) -> {
+                    try (GraphView view = graph.view(new ViewAddress.AtCommit(commit))) {
+                        Object found =
+                                view.node(EntityKey.NodeKey.of("P", "counter"))
+                                        .orElseThrow()
+                                        .properties()
+                                        .get("n");
+                        long rows =
+                                view.count(view.schema().nodes().getFirst())
+                                        + view.count(view.schema().edges().getFirst());
+                        InvariantViolation.unless(
+                                value.equals(found) && rows == 1,
+                                "%s has %s in %d rows, not %d",
+                                commit,
+                                found,
+                                rows,
+                                value);
+                        counts.recover(1);
+                    }
+                });
     }
 
     @Override
