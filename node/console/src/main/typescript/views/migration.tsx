@@ -8,7 +8,13 @@ import { go } from "../base/place";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 
-const TONES = { additive: "good", checked: "info", converting: "warn", "soft drop": "bad" } as const;
+const TONES = {
+    additive: "good",
+    checked: "info",
+    converting: "warn",
+    "soft drop": "bad",
+    "hard drop": "bad",
+} as const;
 
 function Steps({ plan }: { plan: SchemaPlan }) {
     if (plan.steps.length === 0) return <p className="muted">The branch has this schema already.</p>;

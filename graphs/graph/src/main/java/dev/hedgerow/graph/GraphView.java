@@ -6,6 +6,7 @@ import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -72,7 +73,12 @@ public final class GraphView implements AutoCloseable {
     /** The position of {@link #commit} among all commits of the graph. */
     public Commit.Lineage lineage() {
         if (lineage == null) {
-            lineage = CommitPath.lineage(open.branch(), commit(), schema().version());
+            lineage =
+                    CommitPath.lineage(
+                            open.branch(),
+                            commit(),
+                            schema().version(),
+                            ErasedRows.epoch(open.now(), context.id()));
         }
         return lineage;
     }
@@ -258,7 +264,10 @@ public final class GraphView implements AutoCloseable {
 
     /** The number of nodes or edges of the type. Costs one read. */
     public long count(EntityType type) {
-        return branchOverlay.count(type);
+        return branchOverlay.count(type)
+                - branchOverlay.layers().stream()
+                        .mapToLong(layer -> ErasedRows.counted(open.now(), layer, type.number()))
+                        .sum();
     }
 
     /**

@@ -89,7 +89,7 @@ class RestoreTest {
             }
 
             CommitTimestamp target = pick(commits, random);
-            LoadPreview preview = test.graph.previewRestore(to(Branch.MAIN, target));
+            LoadRequest.Preview preview = test.graph.previewRestore(to(Branch.MAIN, target));
             Committed committed = restore(test, to(Branch.MAIN, target));
 
             assertThat(committed.counts()).isEqualTo(preview.counts());
@@ -189,7 +189,7 @@ class RestoreTest {
                 assertThat(before).hasSize(4);
                 test.commit(test.noPerson("ann"));
 
-                LoadPreview preview = test.graph.previewRestore(to(Branch.MAIN, good));
+                LoadRequest.Preview preview = test.graph.previewRestore(to(Branch.MAIN, good));
                 Committed restored = restore(test, to(Branch.MAIN, good));
 
                 assertThat(test.state(Branch.MAIN)).isEqualTo(before);

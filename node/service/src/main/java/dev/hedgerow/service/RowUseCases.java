@@ -5,12 +5,11 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
-import dev.hedgerow.graph.LoadPreview;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement;
@@ -62,7 +61,7 @@ public final class RowUseCases {
     public record NamedResult(String graph, String branch, WriteOutcome.Committed outcome) {}
 
     /** The preview of a load, with the resolved names. */
-    public record NamedPreview(String graph, String branch, LoadPreview preview) {}
+    public record NamedPreview(String graph, String branch, LoadRequest.Preview preview) {}
 
     /** The difference between two views, with the name of the graph. */
     public record DiffResult(String graph, Difference difference) {}

@@ -16,6 +16,10 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
+import dev.hedgerow.service.retention.CompactGraph;
+import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.service.retention.GraphDeletion;
+import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.store.Store;
 import java.util.List;
@@ -37,69 +41,74 @@ public final class UseCases {
     private final FleetUseCases fleet;
     private final AccessTokens access;
     private final TokenUseCases tokens;
-    private final BackupUseCases backups;
+    private final StorageUseCases storage;
     private final TableKeys tableKeys;
     private final KeyUseCases keys;
     private final TableUseCases tables;
     private final ClusterUseCases cluster;
     private final RemoveGraph removeGraph;
+    private final Erase erase;
+    private final CompactGraph compactGraph;
+    private final GraphDeletion deletion;
     private final ReplaceInstance replaceInstance;
     private final ApplySchema applySchema;
     private final ApplySchemaToGraphs applySchemaToGraphs;
 
     private final Authorizer authorizer;
 
-    public UseCases(ServiceDependencies serviceDependencies, Quotas quotas) {
-        authorizer = new Authorizer(serviceDependencies.graphs());
-        var idempotentExecutor =
-                new IdempotentExecutor(
-                        serviceDependencies.store(), serviceDependencies.environment());
-        removeGraph = new RemoveGraph(serviceDependencies);
-        replaceInstance = ReplaceInstance.of(serviceDependencies);
-        var unfinished = new UnfinishedChange(serviceDependencies.operations());
-        applySchema = new ApplySchema(serviceDependencies.graphs(), unfinished, Failpoints.none());
-        applySchemaToGraphs =
-                new ApplySchemaToGraphs(serviceDependencies.store(), serviceDependencies.graphs());
-        graphs =
-                new GraphUseCases(
-                        serviceDependencies, authorizer, idempotentExecutor, removeGraph, quotas);
+    public UseCases(ServiceDependencies parts, Quotas quotas) {
+        var sizes = GraphSizes.of(parts, quotas.tenantBytes());
+        authorizer = new Authorizer(parts.graphs(), sizes);
+        var once = new IdempotentExecutor(parts.store(), parts.environment());
+        removeGraph = new RemoveGraph(parts);
+        erase = Erase.of(parts);
+        compactGraph = new CompactGraph(parts.store());
+        deletion = new GraphDeletion(parts, removeGraph, erase);
+        replaceInstance = ReplaceInstance.of(parts);
+        var unfinished = new UnfinishedChange(parts.operations());
+        applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
+        applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
+        graphs = new GraphUseCases(parts, authorizer, once, deletion, quotas);
         schemas =
                 new SchemaUseCases(
-                        serviceDependencies,
-                        authorizer,
-                        idempotentExecutor,
-                        applySchema,
-                        applySchemaToGraphs,
-                        unfinished);
-        branches = new BranchUseCases(serviceDependencies, authorizer, idempotentExecutor, quotas);
-        rows = new RowUseCases(serviceDependencies, authorizer);
-        var checks = new Checks(serviceDependencies.queries(), authorizer);
-        reviews = new ReviewUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
-        merges = new MergeUseCases(serviceDependencies, authorizer, reviews, branches, checks);
-        graphQueries = new GraphQueryUseCases(serviceDependencies, authorizer, reviews);
-        cypher = new CypherUseCases(serviceDependencies, authorizer);
-        releases = new ReleaseUseCases(serviceDependencies, authorizer, idempotentExecutor, checks);
+                        parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
+        branches = new BranchUseCases(parts, authorizer, once, quotas);
+        rows = new RowUseCases(parts, authorizer);
+        var checks = new Checks(parts.queries(), authorizer);
+        reviews = new ReviewUseCases(parts, authorizer, once, checks);
+        merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
+        graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
+        cypher = new CypherUseCases(parts, authorizer);
+        releases = new ReleaseUseCases(parts, authorizer, once, checks);
         operations =
                 new OperationUseCases(
-                        serviceDependencies.operations(),
+                        parts.operations(),
                         authorizer,
-                        idempotentExecutor,
+                        once,
                         removeGraph,
                         applySchema,
                         applySchemaToGraphs);
-        fleet = new FleetUseCases(serviceDependencies, authorizer, replaceInstance);
-        access = new AccessTokens(serviceDependencies.store(), serviceDependencies.environment());
-        tokens = new TokenUseCases(serviceDependencies, authorizer, idempotentExecutor, access);
-        backups = new BackupUseCases(serviceDependencies, authorizer, idempotentExecutor);
-        tableKeys = new TableKeys(serviceDependencies.store(), serviceDependencies.environment());
-        keys = new KeyUseCases(serviceDependencies, authorizer, idempotentExecutor, tableKeys);
-        tables = new TableUseCases(serviceDependencies, authorizer, idempotentExecutor);
-        cluster = new ClusterUseCases(serviceDependencies, authorizer, replaceInstance);
+        fleet = new FleetUseCases(parts, authorizer, replaceInstance);
+        access = new AccessTokens(parts.store(), parts.environment());
+        tokens = new TokenUseCases(parts, authorizer, once, access);
+        storage =
+                new StorageUseCases(parts, authorizer, once, sizes, deletion, erase, compactGraph);
+        tableKeys = new TableKeys(parts.store(), parts.environment());
+        keys = new KeyUseCases(parts, authorizer, once, tableKeys);
+        tables = new TableUseCases(parts, authorizer, once);
+        cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
     }
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(removeGraph, applySchema, applySchemaToGraphs, replaceInstance);
+        return List.of(
+                removeGraph,
+                applySchema,
+                applySchemaToGraphs,
+                replaceInstance,
+                erase,
+                compactGraph,
+                deletion);
     }
 
     /**
@@ -183,9 +192,9 @@ public final class UseCases {
         return tableKeys;
     }
 
-    /** Backups of the store. */
-    public BackupUseCases backups() {
-        return backups;
+    /** Retention, erasure and backups. */
+    public StorageUseCases storage() {
+        return storage;
     }
 
     /** Creates, lists and revokes access tokens. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.simulation.erasure.ErasureScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
 import dev.hedgerow.simulation.graph.GraphScenario;
 import dev.hedgerow.simulation.migration.MigrationScenario;
@@ -135,6 +136,13 @@ final class SimulationTest {
                     .as("schema changes")
                     .isGreaterThan(workloadStatistics.plays());
         }
+    }
+
+    @Test
+    void G12_K11_erasuresEndUnderCrashesAndTheRestOfTheHistoryStays() {
+        var alone = play(new ErasureScenario(1), SEEDS / 3);
+        assertThat(alone.recovered()).as("old commits").isGreaterThan(5 * alone.plays());
+        assertThat(play(new ErasureScenario(3), SEEDS / 6).acknowledged()).isPositive();
     }
 
     @Test

@@ -212,6 +212,7 @@ final class GraphUpdate {
                 text,
                 Optional.of(on),
                 Optional.of(context.schemaFile().toString()),
+                Optional.empty(),
                 Optional.empty());
     }
 

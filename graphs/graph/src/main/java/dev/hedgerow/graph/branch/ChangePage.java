@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Difference.Selection;
+import dev.hedgerow.graph.Commit.Difference.Selection;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Sizes;

@@ -4,11 +4,10 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.IdempotencyKey;
-import dev.hedgerow.graph.LoadPreview;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.Statement;
@@ -150,7 +149,7 @@ public final class Loader {
     }
 
     /** Previews the load, or returns the reason for its refusal. */
-    public LoadPreview preview(LoadRequest request) {
+    public LoadRequest.Preview preview(LoadRequest request) {
         try (var input = input(request, true);
                 var open =
                         BranchSnapshot.open(graphContext, new ViewAddress.Head(request.branch()))) {
@@ -167,7 +166,7 @@ public final class Loader {
             try (var writer = writer(listed, open, input, violations)) {
                 writer.write(input.sorter.sorted());
                 refusal(writer, open.layers(), violations).ifPresent(WriteOutcome::orThrow);
-                return new LoadPreview(
+                return new LoadRequest.Preview(
                         open.layers().head(), writer.counts(), listed.page().changes());
             }
         } catch (Committer.SchemaChanged moved) {

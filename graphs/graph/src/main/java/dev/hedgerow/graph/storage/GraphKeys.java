@@ -90,6 +90,30 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "bc");
     }
 
+    public static long branchCount(Reader reader, GraphId graph) {
+        return reader.get(branchCount(graph)).map(entry -> entry.tuple().number(0)).orElse(1L);
+    }
+
+    /** A branch of a deleted graph. */
+    public static Key hiddenBranch(GraphId graph, String name) {
+        return GRAPH.key(graph.value(), "bh", name);
+    }
+
+    public static KeyRange hiddenBranches(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bh"));
+    }
+
+    /** Marks a deleted graph that can be undeleted. */
+    public static Key deleted(String tenant, GraphId graph) {
+        return GRAPH.key("deleted", tenant, graph.value());
+    }
+
+    /** The deleted graphs of a tenant, or of all. */
+    public static KeyRange deleted(Optional<String> tenant) {
+        return KeyRange.below(
+                GRAPH, tenant.map(name -> Tuple.of("deleted", name)).orElse(Tuple.of("deleted")));
+    }
+
     /** A deleted branch that is retained, because it can still be a merge base. */
     public static Key detachedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bk", branch);

@@ -8,6 +8,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
@@ -129,7 +130,7 @@ final class BranchRetentionTest {
         graph.createBranch(CreateBranch.of("dev", "ann"));
         CommitTimestamp fork = graph.branch("dev").fork();
         age(Branch.MAIN, "ann", 2);
-        graphs.delete(graph.id());
+        new DeletedGraphs(store, graphs).delete(graph.id());
         store.collect();
         assertGone(fork);
     }

@@ -13,6 +13,7 @@ import dev.hedgerow.fleet.LocalVolumes;
 import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
@@ -109,18 +110,20 @@ public final class Node implements AutoCloseable {
             restoredDataFolder.complete();
         }
         tables.scheduleMaintenance();
-        runner =
-                new OperationsRunner(
-                        operations,
-                        operationTypes(queries),
-                        configuration.workers(),
-                        Failpoints.none());
+        useCases.storage().scheduleExpiry();
+        runner = runner(operations, configuration);
         runner.start(identity.instance(), identity.incarnation());
-        meters = new NodeMeters(fleet, graphs, queries, operations, environment);
+        var deleted = new DeletedGraphs(store, graphs);
+        meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
         volumeId = volume.id();
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+    }
+
+    private OperationsRunner runner(Operations operations, NodeConfiguration configuration) {
+        return new OperationsRunner(
+                operations, operationTypes(queries), configuration.workers(), Failpoints.none());
     }
 
     private Heartbeat startHeartbeat(Instance self) {

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -14,6 +15,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.service.StorageUseCases;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -47,13 +49,14 @@ final class NodeMeters implements AutoCloseable {
 
     private final Fleet fleet;
     private final Graphs graphs;
+    private final DeletedGraphs deleted;
     private final Queries queries;
     private final Operations operations;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition stopped = lock.newCondition();
     private boolean running = true;
-    private volatile Counts counts = new Counts(Map.of(), Duration.ZERO, Map.of());
+    private volatile Counts counts = new Counts(Map.of(), Duration.ZERO, Map.of(), 0, 0);
 
     /**
      * The numbers for the metrics.
@@ -61,14 +64,20 @@ final class NodeMeters implements AutoCloseable {
      * @param lag the age of the oldest commit that readers of a release do not see
      */
     private record Counts(
-            Map<String, Integer> graphs, Duration lag, Map<State, Integer> operations) {}
+            Map<String, Integer> graphs,
+            Duration lag,
+            Map<State, Integer> operations,
+            long deleted,
+            int erasures) {}
 
     NodeMeters(
             Fleet fleet,
             Graphs graphs,
             Queries queries,
             Operations operations,
+            DeletedGraphs deleted,
             Environment environment) {
+        this.deleted = deleted;
         this.fleet = fleet;
         this.graphs = graphs;
         this.queries = queries;
@@ -100,6 +109,7 @@ final class NodeMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         registerQueryMeters(meters);
+        registerStorageMeters(meters);
         FunctionCounter.builder("hedgerow.schema.rows", graphs, Graphs::migratedRows)
                 .description("Stored rows that schema changes have checked or converted")
                 .register(meters);
@@ -178,7 +188,15 @@ final class NodeMeters implements AutoCloseable {
             }
             after = page.next();
         } while (after.isPresent());
-        return new Counts(states, lag, operations());
+        return new Counts(
+                states,
+                lag,
+                operations(),
+                deleted.count(),
+                operations
+                        .pending(StorageUseCases.ERASURES, Page.Request.first(PAGE))
+                        .items()
+                        .size());
     }
 
     private Map<State, Integer> operations() {
@@ -206,6 +224,17 @@ final class NodeMeters implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void registerStorageMeters(MeterRegistry meters) {
+        Gauge.builder("hedgerow.graphs.deleted", () -> counts.deleted())
+                .description("Deleted graphs that can be undeleted")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.erasures.open", () -> counts.erasures())
+                .description("Erasures that have not ended, at most 500")
+                .strongReference(true)
+                .register(meters);
     }
 
     private void registerQueryMeters(MeterRegistry meters) {

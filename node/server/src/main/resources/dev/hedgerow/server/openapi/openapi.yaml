@@ -67,9 +67,82 @@ paths:
     delete:
       tags: [graphs]
       operationId: deleteGraph
+      description: Deletes a graph. It can be undeleted for seven days.
+      parameters:
+        - name: purge
+          in: query
+          description: Ends the graph at once, also one that is deleted already, and erases it from all files
+          schema: {type: boolean, default: false}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "The graph is deleted. The operation frees its memory, or erases it.", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/undelete:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: undeleteGraph
+      description: |
+        Brings a deleted graph back, by its id, or by its name if no other deleted graph had it.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/UndeleteGraph"}}}}
+      responses:
+        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/deleted-graphs:
+    get:
+      tags: [graphs]
+      operationId: listDeletedGraphs
+      description: Lists the graphs that can be undeleted. This needs the right to administer.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: "The deleted graphs", content: {application/json: {schema: {$ref: "#/components/schemas/DeletedGraphPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/storage:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [graphs]
+      operationId: showGraphStorage
+      description: |
+        Measures the graph by reading all of its versions, unless that was done recently.
+      responses:
+        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/retention:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    put:
+      tags: [graphs]
+      operationId: retainGraph
+      description: |
+        Sets how long old commits stay readable. A shorter retention makes them unreadable within minutes, permanently.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RetainGraph"}}}}
+      responses:
+        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/compact:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: compactGraph
+      description: |
+        Removes the versions that the retention does not keep, and rewrites the files of the graph.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
-        "202": {description: "The graph is deleted. The operation removes its files.", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/erase:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: eraseNode
+      description: |
+        Erases a node with its edges from every commit of every branch, and from the files of all members.
+        The operation cannot be cancelled. Its output is the report.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/EraseNode"}}}}
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/rename:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -1061,7 +1134,7 @@ paths:
       tags: [cluster]
       operationId: changeRetention
       description: |
-        Sets how long old versions stay readable on all members. A shorter retention deletes history within minutes. This
+        Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. This
         needs the right to administer all graphs.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
       responses:
@@ -1510,6 +1583,7 @@ components:
         "on": {type: string, description: "A branch. Default: `main`."}
         file: {type: string, description: "The file name in error messages"}
         ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
+        allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
       additionalProperties: false
     ChangedRow:
       description: "A row with the same key and other values in both results."
@@ -1539,7 +1613,7 @@ components:
       properties:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
-        retentionDays: {type: integer, description: "How long old versions stay readable"}
+        retentionDays: {type: integer, description: "How long old versions of tables, operations and tokens are kept"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -1559,7 +1633,7 @@ components:
     Commit:
       description: "One commit of a branch."
       type: object
-      required: [commit, branch, at, actor, message, counts]
+      required: [commit, branch, at, actor, message, counts, readable]
       properties:
         commit: {type: string}
         branch: {type: string}
@@ -1568,6 +1642,7 @@ components:
         actor: {type: string}
         message: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        readable: {type: boolean, description: "False if its state is older than the retention of the graph"}
     CommitPage:
       description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
       type: object
@@ -1742,6 +1817,23 @@ components:
         value: {description: "The value instead of a side"}
         actor: {type: string}
         at: {type: string, format: date-time}
+    DeletedGraph:
+      description: "A graph that can be undeleted."
+      type: object
+      required: [id, name, createdAt, deletedAt, expiresAt]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        createdAt: {type: string, format: date-time}
+        deletedAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time, description: "It is removed within an hour after this time"}
+    DeletedGraphPage:
+      description: "A page of deleted graphs. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [graphs]
+      properties:
+        graphs: {type: array, items: {$ref: "#/components/schemas/DeletedGraph"}}
+        next: {type: string}
     DeletedTag:
       description: "A deleted tag and the commit that it named."
       type: object
@@ -1786,6 +1878,14 @@ components:
         description: {type: string}
         from: {type: string}
         to: {type: string}
+    EraseNode:
+      description: "The node to erase. It is in the body, because addresses get into logs."
+      type: object
+      required: [type, key]
+      properties:
+        type: {type: string}
+        key: {type: array, items: {type: string}, description: "The values of its key as text, or its generated id"}
+      additionalProperties: false
     Feed:
       description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
       type: object
@@ -1915,6 +2015,17 @@ components:
         commit: {type: string}
         queries: {type: array, items: {$ref: "#/components/schemas/GraphQuery"}}
         next: {type: string}
+    GraphStorage:
+      description: "The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old."
+      type: object
+      required: [graph, stateBytes, historyBytes, diskBytes]
+      properties:
+        graph: {type: string}
+        retentionDays: {type: integer, description: "How long a commit stays readable after the next one; absent for ever"}
+        readableSince: {type: string, format: date-time, description: "Every state from this time on is readable; absent if the whole history is"}
+        stateBytes: {type: integer, description: "Of the current rows, indexes and logs of all branches, before compression"}
+        historyBytes: {type: integer, description: "Of older versions and deleted rows, before compression"}
+        diskBytes: {type: integer, description: "Of both on disk, approximately. This counts against the tenant's quota."}
     Group:
       description: "A Raft group."
       type: object
@@ -2506,6 +2617,12 @@ components:
         message: {type: string, maxLength: 4096}
         preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
       additionalProperties: false
+    RetainGraph:
+      description: "The new retention of a graph."
+      type: object
+      properties:
+        days: {type: integer, minimum: 1, maximum: 36500, description: "Absent to keep the whole history from now on"}
+      additionalProperties: false
     ReturnReview:
       description: "A message for the author."
       type: object
@@ -2690,7 +2807,7 @@ components:
       required: [step, category, rows, obstacles, complete]
       properties:
         step: {type: string, description: "Its line in `steps`"}
-        category: {type: string, enum: [additive, checked, converting, "soft drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values."}
+        category: {type: string, enum: [additive, checked, converting, "soft drop", "hard drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values, and after a `hard drop` none."}
         rows: {type: integer, description: "The number of rows that it reads, rewrites or hides"}
         obstacles: {type: integer, description: "The number of problems that prevent it"}
         complete: {type: boolean, description: "False if there were too many rows to search all for obstacles"}
@@ -2807,6 +2924,12 @@ components:
       properties:
         tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
         next: {type: string}
+    UndeleteGraph:
+      description: "A request to undelete a graph."
+      type: object
+      properties:
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: the name that it had"}
+      additionalProperties: false
     Version:
       description: "The versions of the node and its parts."
       type: object

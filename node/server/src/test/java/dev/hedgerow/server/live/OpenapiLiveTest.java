@@ -484,8 +484,18 @@ class OpenapiLiveTest {
         }
 
         private void removal() {
-            var deleted = recorded("deleteGraph", server.delete("/v1/graphs/tour"));
-            server.ended(deleted.text("id"));
+            String graph = "/v1/graphs/tour";
+            recorded("showGraphStorage", server.get(graph + "/storage"));
+            recorded(
+                    "retainGraph",
+                    server.ask(server.token(), "PUT", graph + "/retention", Map.of("days", 9)));
+            server.ended(
+                    recorded("compactGraph", server.post(graph + "/compact", null)).text("id"));
+            var node = Map.of("type", "Town", "key", List.of("A"));
+            server.ended(recorded("eraseNode", server.post(graph + "/erase", node)).text("id"));
+            server.ended(recorded("deleteGraph", server.delete(graph)).text("id"));
+            recorded("listDeletedGraphs", server.get("/v1/deleted-graphs"));
+            recorded("undeleteGraph", server.post(graph + "/undelete", Map.of()));
             recorded("listOperations", server.get("/v1/operations"));
         }
     }

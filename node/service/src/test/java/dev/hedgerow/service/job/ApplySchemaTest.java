@@ -95,7 +95,7 @@ class ApplySchemaTest {
             var operations = new Operations(store, environment);
             return operations.enqueue(
                     type(new Graphs(store, environment)),
-                    new ApplySchema.Request(graph.id().value(), Branch.MAIN, schema, 0),
+                    new ApplySchema.Request(graph.id().value(), Branch.MAIN, schema, 0, false),
                     Origin.of("ann", "default"));
         }
 
@@ -105,7 +105,10 @@ class ApplySchemaTest {
 
         private ApplySchema type(Graphs graphs, Failpoints<ApplyStep> failpoints) {
             return new ApplySchema(
-                    graphs, new UnfinishedChange(new Operations(store, environment)), failpoints);
+                    graphs,
+                    new UnfinishedChange(new Operations(store, environment)),
+                    EraseTest.erase(store, graphs, environment),
+                    failpoints);
         }
 
         /** Runs a process until the operation has ended or the process was killed. */

@@ -1,0 +1,157 @@
+package dev.hedgerow.graph;
+
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.branch.RangeCleaner;
+import dev.hedgerow.graph.storage.BranchName;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Deletes graphs of a catalog, brings them back, and removes their rows. */
+public final class DeletedGraphs {
+    private final Store store;
+    private final Graphs graphs;
+
+    public DeletedGraphs(Store store, Graphs graphs) {
+        this.store = store;
+        this.graphs = graphs;
+    }
+
+    /**
+     * Deletes the graph. Its name is free at once, and its id is never used again. It keeps its
+     * rows and protections until {@link #abandon}.
+     */
+    public void delete(Transaction tx, GraphId id) {
+        CatalogEntry entry = graphs.entry(tx, id);
+        graphs.count(tx, entry.tenant(), entry.actor(), -1);
+        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
+        tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
+        tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
+        // every write reads the row of its branch, so no write can follow the deletion
+        move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
+    }
+
+    private static void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+        for (Entry branch : tx.stream(branches)) {
+            tx.put(to.apply(branch.key().tuple().string(2)), branch.value());
+            tx.delete(branch.key());
+        }
+    }
+
+    /** A deleted graph that can be undeleted. */
+    public record DeletedGraph(CatalogEntry entry, Instant deleted) {}
+
+    /** The deleted graphs of a tenant, or of all, oldest graph first. */
+    public Stream<DeletedGraph> list(Reader reader, Optional<String> tenant) {
+        return StreamSupport.stream(reader.stream(GraphKeys.deleted(tenant)).spliterator(), false)
+                .map(mark -> deleted(reader, mark));
+    }
+
+    /** The number of deleted graphs of all tenants. */
+    public long count() {
+        try (var now = store.snapshot()) {
+            return list(now, Optional.empty()).count();
+        }
+    }
+
+    /** Empty unless the graph can be undeleted. */
+    public Optional<DeletedGraph> find(Reader reader, CatalogEntry graph) {
+        return reader.get(GraphKeys.deleted(graph.tenant(), graph.id()))
+                .map(mark -> deleted(reader, mark));
+    }
+
+    private static DeletedGraph deleted(Reader reader, Entry mark) {
+        var id = new GraphId(mark.key().tuple().string(2));
+        return new DeletedGraph(
+                Graphs.decode(id, reader.get(Graphs.graphKey(id)).orElseThrow().tuple()),
+                Instant.ofEpochMilli(mark.tuple().number(0)));
+    }
+
+    /**
+     * Brings a deleted graph back, with its id, branches and history.
+     *
+     * @throws HedgerowException ALREADY_EXISTS if another graph has the name; GRAPH_NOT_FOUND
+     */
+    public void undelete(Transaction tx, CatalogEntry deleted, String name) {
+        GraphId id = deleted.id();
+        BranchName.checked("graph", name);
+        unmark(tx, deleted);
+        graphs.takeName(tx, deleted, name);
+        graphs.count(tx, deleted.tenant(), deleted.actor(), 1);
+        move(tx, GraphKeys.hiddenBranches(id), branch -> GraphKeys.branch(id, branch));
+    }
+
+    private static void unmark(Transaction tx, CatalogEntry deleted) {
+        Key mark = GraphKeys.deleted(deleted.tenant(), deleted.id());
+        if (tx.get(mark).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.GRAPH_NOT_FOUND,
+                    "There is no deleted graph %s".formatted(deleted.id()));
+        }
+        tx.delete(mark);
+    }
+
+    /** Gives a deleted graph up permanently. The caller then calls {@link #removeRows}. */
+    public void abandon(Transaction tx, CatalogEntry deleted) {
+        unmark(tx, deleted);
+        tx.unprotect(GraphKeys.all(deleted.id()));
+    }
+
+    /** Deletes a graph permanently, in several transactions. Its files stay. */
+    public void delete(GraphId id) {
+        store.transact(tx -> {
+            CatalogEntry entry = graphs.entry(tx, id);
+            delete(tx, id);
+            abandon(tx, entry);
+            return id;
+        });
+        removeRows(id, _ -> {});
+    }
+
+    /**
+     * Deletes the rows of an abandoned graph. Can be repeated.
+     *
+     * @param unreadable called with the keys of the graph when none of their versions is readable
+     */
+    public void removeRows(GraphId id, Consumer<KeyRange> unreadable) {
+        KeyRange keys = GraphKeys.all(id);
+        try (var now = store.snapshot()) {
+            if (now.get(Graphs.graphKey(id))
+                    .map(Entry::tuple)
+                    .filter(row ->
+                            !row.isNull(4)
+                                    && now.get(GraphKeys.deleted(row.string(0), id)).isEmpty())
+                    .isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "The graph %s is not deleted permanently".formatted(id));
+            }
+        }
+        RangeCleaner.all(store, keys);
+        changeScope(keys, Store.Scope::dropHistory);
+        unreadable.accept(keys);
+        changeScope(keys, Store.Scope::remove);
+    }
+
+    private void changeScope(KeyRange keys, BiConsumer<Store.Scope, Transaction> change) {
+        store.transact(tx -> {
+            Store.Scope.find(tx, keys).ifPresent(scope -> change.accept(scope, tx));
+            return keys;
+        });
+    }
+}
