@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.columns.read.RawValues;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.ColumnType;
@@ -8,7 +9,6 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the expressions of {@code @convert} as a query would, with the values that it would
  * see.
  */
-public final class CypherExpressions implements Graphs.Expressions {
+public final class CypherExpressions implements Schemas.Expressions {
     private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
     private static final long ROW_BYTES_MAX = 16 << 20;
 
@@ -49,7 +49,7 @@ public final class CypherExpressions implements Graphs.Expressions {
     }
 
     @Override
-    public Graphs.Expression compile(String text, EntityType input, Property result) {
+    public Schemas.Expression compile(String text, EntityType input, Property result) {
         try {
             Set<String> names = cypher.variables(text);
             List<Property> inputs =
@@ -96,7 +96,7 @@ public final class CypherExpressions implements Graphs.Expressions {
 
     private record Compiled(
             PreparedQuery query, List<Property> inputs, Property result, GraphData graph)
-            implements Graphs.Expression {
+            implements Schemas.Expression {
         @Override
         public Values.Outcome evaluate(List<@Nullable Object> values) {
             var parameters = new HashMap<String, @Nullable Object>();

@@ -61,14 +61,13 @@ public final class Graphs {
 
     /** A catalog whose schema changes can cast values, but not compute them. */
     public Graphs(Store store, Environment environment, LoadRequest.Limits loads) {
-        this(store, environment, loads, Expressions.NONE);
+        this(store, environment, loads, Schemas.Expressions.NONE);
     }
 
     public Graphs(
             Store store,
             Environment environment,
-            LoadRequest.Limits loads,
-            Expressions expressions) {
+            LoadRequest.Limits loads, Schemas.Expressions expressions) {
         this.schemas = new SchemaVersions(expressions);
         this.loads = loads;
         this.store = store;
@@ -390,29 +389,5 @@ public final class Graphs {
     public record CreateGraph(
             String tenant, String name, String schema, String source, String actor) {}
 
-    /** Compiles the expressions of {@code @convert}. The query engine is a layer above this one. */
-    @FunctionalInterface
-    public interface Expressions {
-        Expressions NONE =
-                (text, _, _) -> {
-                    throw HedgerowException.of(
-                            Failure.SCHEMA_INVALID,
-                            "There is no query engine for the expression " + text);
-                };
 
-        /**
-         * @param input the type whose properties are the variables
-         * @param result the property that gets the value
-         * @throws HedgerowException SCHEMA_INVALID unless the value depends only on these variables
-         */
-        Expression compile(String text, EntityType input, Property result);
-    }
-
-    /** A pure function of some properties of a row. Thread-safe. */
-    public interface Expression {
-        List<Property> inputs();
-
-        /** The value for a typed value or null of each input. It can be null for any property. */
-        Values.Outcome evaluate(List<@Nullable Object> values);
-    }
 }

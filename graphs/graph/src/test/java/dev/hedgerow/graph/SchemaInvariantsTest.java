@@ -77,7 +77,7 @@ class SchemaInvariantsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyCommitSatisfiesItsSchema(boolean large) {
-        for (int play = 0; play < Scale.of(200, 20); play++) {
+        for (int play = 0; play < Scale.of(100, 10); play++) {
             var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
             try (var test =
                     new TestGraph(

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import org.jspecify.annotations.Nullable;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -102,5 +103,31 @@ public final class Schemas {
      */
     public static List<SchemaStep> compare(Schema before, Schema after) {
         return SchemaDiff.compare(before, after);
+    }
+
+    /** Compiles the expressions of {@code @convert}. The query engine is in a higher module. */
+    @FunctionalInterface
+    public interface Expressions {
+        Expressions NONE =
+                (text, _, _) -> {
+                    throw HedgerowException.of(
+                            Failure.SCHEMA_INVALID,
+                            "There is no query engine for the expression " + text);
+                };
+
+        /**
+         * @param input the type whose properties are the variables
+         * @param result the property that gets the value
+         * @throws HedgerowException SCHEMA_INVALID unless the value depends only on these variables
+         */
+        Expression compile(String text, EntityType input, Property result);
+    }
+
+    /** A pure function of some properties of a row. Thread-safe. */
+    public interface Expression {
+        List<Property> inputs();
+
+        /** The value for a typed value or null of each input. It can be null for any property. */
+        Values.Outcome evaluate(List<@Nullable Object> values);
     }
 }

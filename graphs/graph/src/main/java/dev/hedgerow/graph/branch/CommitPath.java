@@ -84,7 +84,7 @@ public final class CommitPath {
      * is no path.
      */
     private boolean walk(Visitor visitor) {
-        if (!new SchemaHistory(context)
+        if (!context.history()
                 .unreadable(
                         context.rows(from.schemaVersion()).schema(),
                         context.rows(to.schemaVersion()).schema())

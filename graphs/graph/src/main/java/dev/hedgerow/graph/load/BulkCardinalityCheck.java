@@ -122,7 +122,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             Tuple key = Tuple.decode(first.key());
             String place = Tuple.decode(first.value()).string(1);
             checked.get((int) key.number(0))
-                    .check(branchOverlay, rowMapper, key.tuple(1), change, () -> place)
+                    .check(branchOverlay, key.tuple(1), change, () -> place)
                     .ifPresent(violations);
         }
     }

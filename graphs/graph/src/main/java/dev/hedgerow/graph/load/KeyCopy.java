@@ -62,7 +62,7 @@ public final class KeyCopy {
         this.stored = stored;
         this.current = current;
         this.target = target;
-        var history = new SchemaHistory(context);
+        var history = context.history();
         for (SchemaStep.ChangeKey key : keys) {
             TypeRowCodec after = target.of(key.after());
             copies.put(

@@ -85,7 +85,7 @@ public final class Differences {
     private boolean eachRedefined(BranchSnapshot view, BranchSnapshot other, Predicate<Ref> more) {
         Schema stored = graphContext.rows(other.branch().schemaVersion()).schema();
         for (EntityType type :
-                new SchemaHistory(graphContext)
+                graphContext.history()
                         .unreadable(
                                 stored,
                                 graphContext.rows(view.branch().schemaVersion()).schema())) {

@@ -107,7 +107,7 @@ final class SchemaMerge {
         }
         Schema restored =
                 Schemas.restored(
-                        then, present.schema(), new SchemaHistory(graphContext).all(reader));
+                        then, present.schema(), graphContext.versions(reader));
         return new Result(
                 present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
     }
@@ -143,7 +143,7 @@ final class SchemaMerge {
             Schema merged = merge.merged(version);
             checkStored(merged);
             checkDeclarations(merged);
-            merge.checkInputs(new SchemaHistory(graphContext), merged);
+            merge.checkInputs(graphContext.history(), merged);
             known.forEach(
                     each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
             before.forEach(
@@ -196,7 +196,7 @@ final class SchemaMerge {
                         target,
                         graphContext.rows(theirs).schema(),
                         number -> firstVersion(graphContext, number));
-        var history = new SchemaHistory(graphContext);
+        var history = graphContext.history();
         try {
             Schema merged = merge.merged(SchemaVersions.newest(reader, graphContext.id()) + 1);
             if (Schemas.compare(target, merged).isEmpty()) {
@@ -205,7 +205,7 @@ final class SchemaMerge {
             // the entries of rules that come back are gone, so these get new numbers
             Schema result =
                     request.source() == MergeRequest.Source.REVERT
-                            ? Schemas.restored(merged, target, history.all(reader))
+                            ? Schemas.restored(merged, target, graphContext.versions(reader))
                             : merged;
             checkStored(result);
             checkDeclarations(result);

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.migration;
 
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
-import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
@@ -85,29 +85,26 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
      * @param change the number of edges that it gets in addition to the stored ones
      */
     public Optional<Violation> check(
-            BranchOverlay stored, RowMapper rows, Tuple node, long change, Supplier<String> place) {
+            BranchOverlay stored,  Tuple node, long change, Supplier<String> place) {
         long count = change;
         for (int pair : counted) {
             count += stored(stored, pair, node, enough() - count);
         }
-        return check(rows, node, Math.min(count, enough()), place);
+        return check(node, Math.min(count, enough()), place);
     }
 
     /** Checks a node with this number of edges. */
     public Optional<Violation> check(
-            RowMapper rows, Tuple node, long count, Supplier<String> place) {
-        return count > allowed().max() || count < allowed().min()
-                ? Optional.of(
-                        Constraints.miscounted(
-                                place.get(),
-                                rows.key(new Ref.NodeRef(end().number(), node)),
-                                type,
-                                outgoing,
-                                count))
-                : Optional.empty();
-    }
+             Tuple node, long count, Supplier<String> place) {
+        boolean over = count > allowed().max();
+if (!over && count >= allowed().min()) { return Optional.empty(); }
+var key = new EntityKey.NodeKey(end().name(), EntityKeyCodec.decode(end().key(), node));
+return Optional.of(new Violation(place.get(),
+"%s would have %s%d %s edges of type %s; %s are allowed".formatted(key, over ? "at least " : "", count, outgoing ? "outgoing" : "incoming", type.declaredName(), allowed()),
+over ? "remove an edge in the same request" : "add edges in the same request"));
+}
 
-    private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {
+private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {
         if (limit <= 0) {
             return 0;
         }

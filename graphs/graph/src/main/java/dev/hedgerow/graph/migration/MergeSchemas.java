@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * own schema and converted, whichever is older. Not thread-safe.
  */
 public final class MergeSchemas {
-    private final SchemaHistory history;
+    private final GraphContext context;
+private final SchemaHistory history;
     private final RowMapper result;
     private final Schema target;
     private final Map<BranchOverlay, Integer> versions = new IdentityHashMap<>();
@@ -54,7 +55,8 @@ public final class MergeSchemas {
             BranchOverlay ours,
             BranchOverlay theirs,
             RowMapper result) {
-        history = new SchemaHistory(context);
+        this.context = context;
+history = context.history();
         target = context.rows(into.schemaVersion()).schema();
         this.result = result.schema().version() == target.version() ? context.rows(into) : result;
         versions.put(ours, target.version());
@@ -119,7 +121,7 @@ public final class MergeSchemas {
 
     /** The rows with the schema of a state. */
     public RowMapper of(BranchOverlay state) {
-        return history.rows(versions.computeIfAbsent(state, BranchOverlay::schemaVersion));
+        return context.rows(versions.computeIfAbsent(state, BranchOverlay::schemaVersion));
     }
 
     /** Whether rows must be read that no commit has changed. Only a large merge does that. */

@@ -62,7 +62,7 @@ final class ObstacleSearch {
     List<SchemaMigrationResult.Assessment> assess(SchemaPlan plan) {
         var target = new RowMapper(plan.result());
         PendingChange change =
-                PendingChange.of(new SchemaHistory(context), rows, target, plan.steps());
+                PendingChange.of(context.history(), rows.schema(), plan.result(), plan.steps());
         for (TypeChange type : change.types()) {
             if (!search(type)) {
                 skip(plan, type.type());
@@ -73,9 +73,7 @@ final class ObstacleSearch {
                     limit.end(),
                     (ref, _) ->
                             limit.check(
-                                            stored,
-                                            rows,
-                                            ref.tuple(),
+                                            stored, ref.tuple(),
                                             0,
                                             () -> rows.key(ref).toString())
                                     .ifPresent(

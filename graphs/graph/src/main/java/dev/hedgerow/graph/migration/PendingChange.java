@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.schema.Schema;
+import java.util.stream.Stream;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -41,7 +42,7 @@ public final class PendingChange {
      *     go together
      */
     public static PendingChange of(
-            SchemaHistory history, RowMapper current, RowMapper target, List<SchemaStep> steps) {
+            SchemaHistory history, Schema current, Schema target, List<SchemaStep> steps) {
         List<SchemaStep.ChangeKey> keys =
                 steps.stream()
                         .filter(SchemaStep.ChangeKey.class::isInstance)
@@ -54,8 +55,7 @@ public final class PendingChange {
                     "One schema change cannot have a new key and a stricter @card: apply one after the other");
         }
         var types = new LinkedHashMap<Integer, TypeChange>();
-        for (TypeRowCodec rows : current.all()) {
-            EntityType type = rows.type();
+        for (EntityType type : Stream.<EntityType>concat(current.nodes().stream(), current.edges().stream()).toList()) {
             List<SchemaStep> own =
                     steps.stream()
                             .filter(step ->
@@ -67,23 +67,13 @@ public final class PendingChange {
                 continue;
             }
             Optional<SchemaStep.ChangeKey> key = keys.stream().filter(own::contains).findFirst();
-            TypeRowCodec after =
-                    target.schema()
-                            .find(key.map(SchemaStep.ChangeKey::after).orElse(type).number())
-                            .map(target::of)
-                            .orElse(rows);
-            var change =
-                    new TypeChange(
-                            rows,
-                            after,
-                            new RowConverter(
-                                    history, current.schema().version(), type, after.type()),
-                            own);
-            if (key.isEmpty() && !change.isEmpty()) {
+            EntityType after = target.find(key.map(SchemaStep.ChangeKey::after).orElse(type).number()).orElse(type);
+var change = new TypeChange(type, new TypeRowCodec(after), new RowConverter(history, current.version(), type, after), own);
+if (key.isEmpty() && !change.isEmpty()) {
                 types.put(type.number(), change);
             }
         }
-        return new PendingChange(types, DegreeLimit.tightened(steps, target.schema()), keys);
+        return new PendingChange(types, DegreeLimit.tightened(steps, target), keys);
     }
 
     /** What is demanded of the rows of a type; null for nothing. */

@@ -1,5 +1,8 @@
 package dev.hedgerow.graph.migration;
 
+import java.util.stream.Collectors;
+import java.util.Map;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -40,11 +43,14 @@ import java.util.stream.Stream;
  * <p>The progress is {@code (task, last key or null, rows)}. The tasks are the types, then the
  * limits.
  */
-public final class RowBackfill {
+final class RowBackfill {
     /** Writers wait for the commit of a page, so it is small. */
     private static final int PAGE = 500;
 
-    private static final int PAGE_BYTES = 1 << 20;
+        /** An operation records only the message of its failure, so that names some rows. */
+    private static final int NAMED_MAX = 3;
+
+private static final int PAGE_BYTES = 1 << 20;
     private static final Duration WAIT = Duration.ofMillis(50);
     private static final TransactionOptions OPTIONS =
             TransactionOptions.DEFAULT.withAttempts(2).withTimeout(TransactionOptions.TIMEOUT_MAX);
@@ -61,16 +67,6 @@ public final class RowBackfill {
 
     static void begin(Transaction tx, BranchKeys space) {
         tx.put(space.migration(), Tuple.of(0, null, 0));
-    }
-
-    /** Stops the backfill for a while, so that a long transaction can commit. */
-    public static void pause(GraphContext context, BranchKeys space, Duration duration) {
-        long until = context.store().time().plus(duration).toEpochMilli();
-        context.store()
-                .transact(tx -> {
-                    tx.max(space.migrationPause(), until);
-                    return until;
-                });
     }
 
     /** Whether every stored row obeys the pending schema. */
@@ -167,12 +163,12 @@ public final class RowBackfill {
                 rows.pending()
                         .limits()
                         .get(task - types.size())
-                        .check(stored, rows, ref.tuple(), 0, () -> rows.key(ref).toString())
+                        .check(stored, ref.tuple(), 0, () -> rows.key(ref).toString())
                         .ifPresent(violations::add);
             }
         }
         if (!violations.isEmpty()) {
-            throw SchemaMigration.prevented(violations.first());
+            throw prevented(violations.first());
         }
         long done = at.number(2) + page.size();
         tx.put(
@@ -244,4 +240,17 @@ public final class RowBackfill {
                     });
         }
     }
+
+    static HedgerowException prevented(List<Violation> rows) {
+        return HedgerowException.refused(
+                Failure.SCHEMA_INVALID,
+                "Rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
+                        + rows.stream()
+                                .limit(NAMED_MAX)
+                                .map(Violation::toString)
+                                .collect(Collectors.joining("; ")),
+                Map.of("rows", rows.size()),
+                rows);
+    }
+
 }

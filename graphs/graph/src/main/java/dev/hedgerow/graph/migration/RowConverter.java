@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
@@ -103,7 +103,7 @@ public final class RowConverter {
             return _ -> filler;
         }
         Optional<EntityType> earlier =
-                origin.history().rows(conversion.from()).schema().find(origin.type().number());
+                origin.history().schema(conversion.from()).find(origin.type().number());
         if (earlier.isEmpty()) {
             return _ -> null;
         }
@@ -140,7 +140,7 @@ public final class RowConverter {
 
     private Source computed(
             Origin origin, EntityType earlier, String text, Property property, int replaces) {
-        Graphs.Expression expression =
+        Schemas.Expression expression =
                 origin.history().expressions().compile(text, earlier, property);
         List<Source> arguments =
                 expression.inputs().stream().map(each -> input(origin, earlier, each)).toList();

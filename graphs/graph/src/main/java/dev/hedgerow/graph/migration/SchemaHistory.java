@@ -1,9 +1,7 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.SchemaVersions;
+import java.util.function.IntFunction;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -18,41 +16,26 @@ import java.util.stream.Stream;
 
 /** The stored versions of a graph's schema, and which parts rows can have. Not thread-safe. */
 public final class SchemaHistory {
-    private final GraphContext context;
-    private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
+    private final IntFunction<Schema> versions;
+private final IntFunction<Set<Integer>> lineage;
+private final Schemas.Expressions expressions;
+private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
 
-    public SchemaHistory(GraphContext context) {
-        this.context = context;
-    }
+/**
+ * @param lineage gives a version and those that it was made from
+ */
+public SchemaHistory(IntFunction<Schema> versions, IntFunction<Set<Integer>> lineage, Schemas.Expressions expressions) {
+this.versions = versions;
+this.lineage = lineage;
+this.expressions = expressions;
+}
 
-    public RowMapper rows(int version) {
-        return context.rows(version);
-    }
+Schema schema(int version) { return versions.apply(version); }
 
-    Graphs.Expressions expressions() {
-        return context.schemas().expressions();
-    }
+Schemas.Expressions expressions() { return expressions; }
 
-    /** The versions of all branches, oldest first. */
-    public List<Schema> all(Reader reader) {
-        return IntStream.rangeClosed(1, SchemaVersions.newest(reader, context.id()))
-                .mapToObj(each -> rows(each).schema())
-                .toList();
-    }
-
-    /** The version and those that it was made from. */
-    Set<Integer> ancestors(int version) {
-        return ancestors.computeIfAbsent(
-                version,
-                _ -> {
-                    try (var now = context.store().snapshot()) {
-                        return SchemaVersions.ancestors(now, context.id(), version);
-                    }
-                });
-    }
-
-    private Stream<EntityType> past(int version, int type) {
-        return ancestors(version).stream().flatMap(each -> rows(each).schema().find(type).stream());
+private Stream<EntityType> past(int version, int type) {
+        return ancestors.computeIfAbsent(version, lineage::apply).stream().flatMap(each -> schema(each).find(type).stream());
     }
 
     /** Whether a branch with this version can have stored rows of the type. */

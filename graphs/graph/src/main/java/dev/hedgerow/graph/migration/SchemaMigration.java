@@ -44,8 +44,6 @@ import java.util.stream.Stream;
  * are filled after the commit; see {@link IndexBackfill}.
  */
 public final class SchemaMigration {
-    /** An operation records only the message of its failure, so that names some rows. */
-    private static final int NAMED_MAX = 3;
 
     private static final Duration LOCK_WAIT = Duration.ofMillis(100);
 
@@ -75,7 +73,7 @@ public final class SchemaMigration {
         return Schemas.evolve(
                 context.rows(version).schema(),
                 requested,
-                new SchemaHistory(context).all(reader),
+                context.versions(reader),
                 SchemaVersions.ancestors(reader, context.id(), version));
     }
 
@@ -139,10 +137,8 @@ public final class SchemaMigration {
             // an invalid expression must fail here, and not in every writer
             var _ =
                     PendingChange.of(
-                            new SchemaHistory(context),
-                            context.rows(version),
-                            new RowMapper(plan.result()),
-                            plan.steps());
+                            context.history(),
+                            current, plan.result(), plan.steps());
             tx.put(
                     GraphKeys.branch(context.id(), name),
                     branch.withPending(plan.result().version()).value(false));
@@ -175,7 +171,7 @@ public final class SchemaMigration {
         tx.put(
                 GraphKeys.branch(context.id(), branch.name()),
                 branch.withSchema(rows.schema().version()).value(false));
-        var history = new SchemaHistory(context);
+        var history = context.history();
         Schema before = context.rows(branch.schemaVersion()).schema();
         for (TypeRowCodec type : rows.all()) {
             int number = type.type().number();
@@ -229,7 +225,7 @@ public final class SchemaMigration {
                     new KeyCopy(context, open.layers(), rows, target, rows.pending().keys())
                             .write(BulkLoadSink.of(load, open.layers()), violations, progress);
             if (!violations.isEmpty()) {
-                throw prevented(violations.first());
+                throw RowBackfill.prevented(violations.first());
             }
             load.finish();
             publish(
@@ -279,17 +275,6 @@ public final class SchemaMigration {
                         .formatted(branch.name()));
     }
 
-    static HedgerowException prevented(List<Violation> rows) {
-        return HedgerowException.refused(
-                Failure.SCHEMA_INVALID,
-                "Rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
-                        + rows.stream()
-                                .limit(NAMED_MAX)
-                                .map(Violation::toString)
-                                .collect(Collectors.joining("; ")),
-                Map.of("rows", rows.size()),
-                rows);
-    }
 
     /** See {@code Graph.abandonSchema}. */
     public void abandon(String name, int version) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a pending schema demands of the rows of one type. Thread-safe. */
 public final class TypeChange {
-    private final TypeRowCodec current;
+    private final EntityType current;
     private final TypeRowCodec target;
     private final RowConverter converter;
     private final RowRules rules;
@@ -36,7 +36,7 @@ public final class TypeChange {
     private final RowCodec both;
 
     TypeChange(
-            TypeRowCodec current,
+            EntityType current,
             TypeRowCodec target,
             RowConverter converter,
             List<SchemaStep> steps) {
@@ -61,7 +61,7 @@ public final class TypeChange {
 
     /** The type in the current schema. */
     EntityType type() {
-        return current.type();
+        return current;
     }
 
     boolean isEmpty() {

@@ -17,7 +17,7 @@ public final class EntityKeyCodec {
     /**
      * Decodes the values. For a type without key properties, they are a generated id or nothing.
      */
-    static List<Object> decode(List<Property> key, Tuple elements) {
+    public static List<Object> decode(List<Property> key, Tuple elements) {
         if (!key.isEmpty()) {
             return KeyCodec.decode(key, elements);
         }

@@ -1,10 +1,8 @@
 package dev.hedgerow.graph.storage;
 
+import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.migration.PendingChange;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -35,9 +33,9 @@ public final class SchemaVersions {
 
     private final Cache<Version, RowMapper> pending = cache();
     private final LongAdder backfilled = new LongAdder();
-    private final Graphs.Expressions expressions;
+    private final Schemas.Expressions expressions;
 
-    public SchemaVersions(Graphs.Expressions expressions) {
+    public SchemaVersions(Schemas.Expressions expressions) {
         this.expressions = expressions;
     }
 
@@ -46,33 +44,24 @@ public final class SchemaVersions {
         return backfilled;
     }
 
-    public Graphs.Expressions expressions() {
+    public Schemas.Expressions expressions() {
         return expressions;
     }
 
     /**
      * The mapper for writers of a branch with a pending version, which has only one predecessor.
      */
-    RowMapper pending(GraphContext context, BranchRecord branch) {
-        var version = new Version(context.id(), branch.pendingVersion());
-        RowMapper known = pending.getIfPresent(version);
-        if (known == null) {
-            RowMapper current = context.rows(branch.schemaVersion());
-            RowMapper target = context.rows(branch.pendingVersion());
-            known =
-                    new RowMapper(
-                            current.schema(),
-                            PendingChange.of(
-                                    new SchemaHistory(context),
-                                    current,
-                                    target,
-                                    Schemas.compare(current.schema(), target.schema())));
-            pending.put(version, known);
-        }
-        return known;
-    }
+    RowMapper pending(GraphId graph, int number, Supplier<RowMapper> build) {
+var version = new Version(graph, number);
+RowMapper known = pending.getIfPresent(version);
+if (known == null) {
+known = build.get();
+pending.put(version, known);
+}
+return known;
+}
 
-    private record Version(GraphId graph, int number) {}
+private record Version(GraphId graph, int number) {}
 
     private record Follower(GraphId graph, String branch) {}
 

@@ -33,7 +33,7 @@ public final class TypeRowCodec {
     private final List<Constraint.Unique> uniques;
     private final List<Constraint.Index> indexes;
 
-    TypeRowCodec(EntityType type) {
+    public TypeRowCodec(EntityType type) {
         this.type = type;
         this.check = RowCheck.of(type);
         this.codec = new RowCodec(type.shape());

@@ -5,7 +5,6 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
 import dev.hedgerow.graph.branch.History;
-import dev.hedgerow.graph.migration.RowBackfill;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -85,13 +84,20 @@ public final class Committer {
         try {
             return commit(request, typed, true);
         } catch (Overtaken overtaken) {
-            RowBackfill.pause(
-                    graphContext, overtaken.space, overtaken.spent.multipliedBy(PAUSE_FACTOR));
-            return commit(request, typed, false);
+            pauseBackfill(overtaken);
+return commit(request, typed, false);
         }
     }
 
-    private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
+    private void pauseBackfill(Overtaken writer) {
+long until = graphContext.store().time().plus(writer.spent.multipliedBy(PAUSE_FACTOR)).toEpochMilli();
+graphContext.store().transact(tx -> {
+tx.max(writer.space.migrationPause(), until);
+return until;
+});
+}
+
+private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
         Clock clock = graphContext.environment().clock();
         long begun = clock.nanos();
         var attempts = new int[1];

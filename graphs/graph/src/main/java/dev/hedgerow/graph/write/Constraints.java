@@ -120,25 +120,7 @@ public final class Constraints {
                                 : reader.incoming(pair, end.node(), enough - count);
             }
         }
-        limit.check(rowMapper, end.node(), count, () -> place).ifPresent(violations::add);
-    }
-
-    /** Reports a node with too many or too few edges of a type. */
-    public static Violation miscounted(
-            String place, EntityKey.NodeKey node, EdgeType type, boolean outgoing, long count) {
-        Cardinality allowed = type.cardinality(outgoing);
-        boolean over = count > allowed.max();
-        return new Violation(
-                place,
-                "%s would have %s%d %s edges of type %s; %s are allowed"
-                        .formatted(
-                                node,
-                                over ? "at least " : "",
-                                count,
-                                outgoing ? "outgoing" : "incoming",
-                                type.declaredName(),
-                                allowed),
-                over ? "remove an edge in the same request" : "add edges in the same request");
+        limit.check(end.node(), count, () -> place).ifPresent(violations::add);
     }
 
     /** Reports an edge to a node that does not exist. */

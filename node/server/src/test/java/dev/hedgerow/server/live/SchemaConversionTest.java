@@ -47,16 +47,9 @@ class SchemaConversionTest {
         return response.json().get("rows").toString();
     }
 
-    private static String ended(String operation) {
-        while (true) {
-            var seen = server.get("/v1/operations/" + operation);
-            if (seen.json().has("endedAt")) {
-                return seen.body();
-            }
-        }
-    }
+    private static String ended(String operation) { return server.ended(operation).toString(); }
 
-    private static void apply(String graph, String branch, String schema) {
+private static void apply(String graph, String branch, String schema) {
         var response =
                 server.post(
                         "/v1/graphs/" + graph + "/schema/apply",
@@ -110,7 +103,7 @@ class SchemaConversionTest {
                 "/v1/graphs/g/reviews/"
                         + server.post("/v1/graphs/g/reviews", Map.of("from", "dev")).text("id");
 
-        var conflict = server.get(review + "/conflicts").json().get("conflicts").get(0);
+        var conflict = server.get(review + "/conflicts").json().at("/conflicts/0/conflict");
         assertThat(conflict.get("problem").asString())
                 .isEqualTo("A[b]: note was set here and dropped there");
         var _ = query("g", "main", "MATCH (a:A {k: 'b'}) REMOVE a.note");
