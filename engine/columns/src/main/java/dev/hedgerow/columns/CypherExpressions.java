@@ -1,6 +1,5 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.columns.read.RawValues;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.ColumnType;
@@ -16,6 +15,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.time.Duration;
 import java.time.Instant;

@@ -20,11 +20,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -41,7 +38,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, finds, renames and deletes graphs. A name is unique in its tenant, and an id is never
@@ -67,7 +63,8 @@ public final class Graphs {
     public Graphs(
             Store store,
             Environment environment,
-            LoadRequest.Limits loads, Schemas.Expressions expressions) {
+            LoadRequest.Limits loads,
+            Schemas.Expressions expressions) {
         this.schemas = new SchemaVersions(expressions);
         this.loads = loads;
         this.store = store;
@@ -388,6 +385,4 @@ public final class Graphs {
      */
     public record CreateGraph(
             String tenant, String name, String schema, String source, String actor) {}
-
-
 }

@@ -1,6 +1,5 @@
 package dev.hedgerow.schema;
 
-import org.jspecify.annotations.Nullable;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -12,6 +11,7 @@ import dev.hedgerow.schema.language.SchemaDiff;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Compiles, stores and compares schemas. */
 public final class Schemas {

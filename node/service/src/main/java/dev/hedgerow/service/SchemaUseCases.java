@@ -267,7 +267,8 @@ public final class SchemaUseCases {
                         open.id().value(),
                         requested.branch(),
                         requested.text(),
-                        requested.ifVersion().orElse(0), ApplySchema.notAdditive(plannedMigration.details()));
+                        requested.ifVersion().orElse(0),
+                        ApplySchema.notAdditive(plannedMigration.details()));
         var origin = Origin.of(principal.actor(), principal.tenant());
         return new StartedMigration(
                 plannedMigration,

@@ -5,7 +5,6 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;

@@ -6,7 +6,6 @@ import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -85,7 +84,8 @@ public final class Differences {
     private boolean eachRedefined(BranchSnapshot view, BranchSnapshot other, Predicate<Ref> more) {
         Schema stored = graphContext.rows(other.branch().schemaVersion()).schema();
         for (EntityType type :
-                graphContext.history()
+                graphContext
+                        .history()
                         .unreadable(
                                 stored,
                                 graphContext.rows(view.branch().schemaVersion()).schema())) {

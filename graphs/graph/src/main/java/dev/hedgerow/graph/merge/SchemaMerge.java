@@ -105,9 +105,7 @@ final class SchemaMerge {
         if (hasOnlyGrown(then, present.schema())) {
             return new Result(present.schema(), present, false, List.of());
         }
-        Schema restored =
-                Schemas.restored(
-                        then, present.schema(), graphContext.versions(reader));
+        Schema restored = Schemas.restored(then, present.schema(), graphContext.versions(reader));
         return new Result(
                 present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
     }

@@ -1,9 +1,8 @@
 package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
@@ -85,7 +84,7 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
      * @param change the number of edges that it gets in addition to the stored ones
      */
     public Optional<Violation> check(
-            BranchOverlay stored,  Tuple node, long change, Supplier<String> place) {
+            BranchOverlay stored, Tuple node, long change, Supplier<String> place) {
         long count = change;
         for (int pair : counted) {
             count += stored(stored, pair, node, enough() - count);
@@ -94,17 +93,29 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
     }
 
     /** Checks a node with this number of edges. */
-    public Optional<Violation> check(
-             Tuple node, long count, Supplier<String> place) {
+    public Optional<Violation> check(Tuple node, long count, Supplier<String> place) {
         boolean over = count > allowed().max();
-if (!over && count >= allowed().min()) { return Optional.empty(); }
-var key = new EntityKey.NodeKey(end().name(), EntityKeyCodec.decode(end().key(), node));
-return Optional.of(new Violation(place.get(),
-"%s would have %s%d %s edges of type %s; %s are allowed".formatted(key, over ? "at least " : "", count, outgoing ? "outgoing" : "incoming", type.declaredName(), allowed()),
-over ? "remove an edge in the same request" : "add edges in the same request"));
-}
+        if (!over && count >= allowed().min()) {
+            return Optional.empty();
+        }
+        var key = new EntityKey.NodeKey(end().name(), EntityKeyCodec.decode(end().key(), node));
+        return Optional.of(
+                new Violation(
+                        place.get(),
+                        "%s would have %s%d %s edges of type %s; %s are allowed"
+                                .formatted(
+                                        key,
+                                        over ? "at least " : "",
+                                        count,
+                                        outgoing ? "outgoing" : "incoming",
+                                        type.declaredName(),
+                                        allowed()),
+                        over
+                                ? "remove an edge in the same request"
+                                : "add edges in the same request"));
+    }
 
-private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {
+    private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {
         if (limit <= 0) {
             return 0;
         }

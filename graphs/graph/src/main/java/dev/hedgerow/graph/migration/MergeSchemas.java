@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MergeSchemas {
     private final GraphContext context;
-private final SchemaHistory history;
+    private final SchemaHistory history;
     private final RowMapper result;
     private final Schema target;
     private final Map<BranchOverlay, Integer> versions = new IdentityHashMap<>();
@@ -56,7 +56,7 @@ private final SchemaHistory history;
             BranchOverlay theirs,
             RowMapper result) {
         this.context = context;
-history = context.history();
+        history = context.history();
         target = context.rows(into.schemaVersion()).schema();
         this.result = result.schema().version() == target.version() ? context.rows(into) : result;
         versions.put(ours, target.version());

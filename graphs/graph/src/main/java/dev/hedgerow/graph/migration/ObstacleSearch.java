@@ -72,10 +72,7 @@ final class ObstacleSearch {
             if (!each(
                     limit.end(),
                     (ref, _) ->
-                            limit.check(
-                                            stored, ref.tuple(),
-                                            0,
-                                            () -> rows.key(ref).toString())
+                            limit.check(stored, ref.tuple(), 0, () -> rows.key(ref).toString())
                                     .ifPresent(
                                             violation -> add(change.stepOf(limit), violation)))) {
                 skip(plan, limit.end());

@@ -1,17 +1,17 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.schema.Schema;
-import java.util.stream.Stream;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,9 @@ public final class PendingChange {
                     "One schema change cannot have a new key and a stricter @card: apply one after the other");
         }
         var types = new LinkedHashMap<Integer, TypeChange>();
-        for (EntityType type : Stream.<EntityType>concat(current.nodes().stream(), current.edges().stream()).toList()) {
+        for (EntityType type :
+                Stream.<EntityType>concat(current.nodes().stream(), current.edges().stream())
+                        .toList()) {
             List<SchemaStep> own =
                     steps.stream()
                             .filter(step ->
@@ -67,9 +69,16 @@ public final class PendingChange {
                 continue;
             }
             Optional<SchemaStep.ChangeKey> key = keys.stream().filter(own::contains).findFirst();
-            EntityType after = target.find(key.map(SchemaStep.ChangeKey::after).orElse(type).number()).orElse(type);
-var change = new TypeChange(type, new TypeRowCodec(after), new RowConverter(history, current.version(), type, after), own);
-if (key.isEmpty() && !change.isEmpty()) {
+            EntityType after =
+                    target.find(key.map(SchemaStep.ChangeKey::after).orElse(type).number())
+                            .orElse(type);
+            var change =
+                    new TypeChange(
+                            type,
+                            new TypeRowCodec(after),
+                            new RowConverter(history, current.version(), type, after),
+                            own);
+            if (key.isEmpty() && !change.isEmpty()) {
                 types.put(type.number(), change);
             }
         }

@@ -1,8 +1,5 @@
 package dev.hedgerow.graph.migration;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -17,6 +14,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
@@ -31,8 +29,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,10 +47,10 @@ final class RowBackfill {
     /** Writers wait for the commit of a page, so it is small. */
     private static final int PAGE = 500;
 
-        /** An operation records only the message of its failure, so that names some rows. */
+    /** An operation records only the message of its failure, so that names some rows. */
     private static final int NAMED_MAX = 3;
 
-private static final int PAGE_BYTES = 1 << 20;
+    private static final int PAGE_BYTES = 1 << 20;
     private static final Duration WAIT = Duration.ofMillis(50);
     private static final TransactionOptions OPTIONS =
             TransactionOptions.DEFAULT.withAttempts(2).withTimeout(TransactionOptions.TIMEOUT_MAX);
@@ -252,5 +252,4 @@ private static final int PAGE_BYTES = 1 << 20;
                 Map.of("rows", rows.size()),
                 rows);
     }
-
 }

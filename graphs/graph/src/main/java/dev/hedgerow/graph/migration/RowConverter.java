@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,41 +1,47 @@
 package dev.hedgerow.graph.migration;
 
-import java.util.function.IntFunction;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.store.Reader;
+import dev.hedgerow.schema.Schemas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** The stored versions of a graph's schema, and which parts rows can have. Not thread-safe. */
 public final class SchemaHistory {
     private final IntFunction<Schema> versions;
-private final IntFunction<Set<Integer>> lineage;
-private final Schemas.Expressions expressions;
-private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
+    private final IntFunction<Set<Integer>> lineage;
+    private final Schemas.Expressions expressions;
+    private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
 
-/**
- * @param lineage gives a version and those that it was made from
- */
-public SchemaHistory(IntFunction<Schema> versions, IntFunction<Set<Integer>> lineage, Schemas.Expressions expressions) {
-this.versions = versions;
-this.lineage = lineage;
-this.expressions = expressions;
-}
+    /**
+     * @param lineage gives a version and those that it was made from
+     */
+    public SchemaHistory(
+            IntFunction<Schema> versions,
+            IntFunction<Set<Integer>> lineage,
+            Schemas.Expressions expressions) {
+        this.versions = versions;
+        this.lineage = lineage;
+        this.expressions = expressions;
+    }
 
-Schema schema(int version) { return versions.apply(version); }
+    Schema schema(int version) {
+        return versions.apply(version);
+    }
 
-Schemas.Expressions expressions() { return expressions; }
+    Schemas.Expressions expressions() {
+        return expressions;
+    }
 
-private Stream<EntityType> past(int version, int type) {
-        return ancestors.computeIfAbsent(version, lineage::apply).stream().flatMap(each -> schema(each).find(type).stream());
+    private Stream<EntityType> past(int version, int type) {
+        return ancestors.computeIfAbsent(version, lineage::apply).stream()
+                .flatMap(each -> schema(each).find(type).stream());
     }
 
     /** Whether a branch with this version can have stored rows of the type. */

@@ -19,7 +19,6 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
@@ -32,10 +31,8 @@ import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -135,10 +132,7 @@ public final class SchemaMigration {
         }
         if (plan.readsRows()) {
             // an invalid expression must fail here, and not in every writer
-            var _ =
-                    PendingChange.of(
-                            context.history(),
-                            current, plan.result(), plan.steps());
+            var _ = PendingChange.of(context.history(), current, plan.result(), plan.steps());
             tx.put(
                     GraphKeys.branch(context.id(), name),
                     branch.withPending(plan.result().version()).value(false));
@@ -274,7 +268,6 @@ public final class SchemaMigration {
                 "The schema change of '%s' was abandoned, and nothing was changed: apply it again"
                         .formatted(branch.name()));
     }
-
 
     /** See {@code Graph.abandonSchema}. */
     public void abandon(String name, int version) {

@@ -1,23 +1,23 @@
 package dev.hedgerow.graph.storage;
 
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.hedgerow.graph.migration.PendingChange;
-import dev.hedgerow.store.Reader;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.graph.migration.SchemaHistory;
-import dev.hedgerow.schema.Schemas;
-import java.util.Set;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.migration.PendingChange;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.TransactionOptions;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The shared dependencies of all components of one graph. */
 public record GraphContext(
@@ -43,25 +43,33 @@ public record GraphContext(
     public RowMapper rows(BranchRecord branch) {
         return branch.pendingVersion() == 0
                 ? rows(branch.schemaVersion())
-                : schemas.pending(id, branch.pendingVersion(), () -> withPending(branch)); }
+                : schemas.pending(id, branch.pendingVersion(), () -> withPending(branch));
+    }
 
-private RowMapper withPending(BranchRecord branch) {
-Schema current = rows(branch.schemaVersion()).schema();
-Schema target = rows(branch.pendingVersion()).schema();
-return new RowMapper(current, PendingChange.of(history(), current, target, Schemas.compare(current, target)));
-}
+    private RowMapper withPending(BranchRecord branch) {
+        Schema current = rows(branch.schemaVersion()).schema();
+        Schema target = rows(branch.pendingVersion()).schema();
+        return new RowMapper(
+                current,
+                PendingChange.of(history(), current, target, Schemas.compare(current, target)));
+    }
 
-public SchemaHistory history() {
-IntFunction<Set<Integer>> lineage = version -> {
-try (var now = store.snapshot()) { return SchemaVersions.ancestors(now, id, version); }
-};
-return new SchemaHistory(version -> rows(version).schema(), lineage, schemas.expressions());
-}
+    public SchemaHistory history() {
+        IntFunction<Set<Integer>> lineage =
+                version -> {
+                    try (var now = store.snapshot()) {
+                        return SchemaVersions.ancestors(now, id, version);
+                    }
+                };
+        return new SchemaHistory(version -> rows(version).schema(), lineage, schemas.expressions());
+    }
 
-/** The schemas of all branches, oldest first. */
-public List<Schema> versions(Reader reader) {
-return IntStream.rangeClosed(1, SchemaVersions.newest(reader, id)).mapToObj(each -> rows(each).schema()).toList();
-}
+    /** The schemas of all branches, oldest first. */
+    public List<Schema> versions(Reader reader) {
+        return IntStream.rangeClosed(1, SchemaVersions.newest(reader, id))
+                .mapToObj(each -> rows(each).schema())
+                .toList();
+    }
 
     /** The keys of the graph, which are one scope of the store. */
     public KeyRange keys() {

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.storage;
 
-import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.kernel.Failure;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * The schema versions of graphs. They are counted for each graph over all branches, and each
@@ -52,16 +52,16 @@ public final class SchemaVersions {
      * The mapper for writers of a branch with a pending version, which has only one predecessor.
      */
     RowMapper pending(GraphId graph, int number, Supplier<RowMapper> build) {
-var version = new Version(graph, number);
-RowMapper known = pending.getIfPresent(version);
-if (known == null) {
-known = build.get();
-pending.put(version, known);
-}
-return known;
-}
+        var version = new Version(graph, number);
+        RowMapper known = pending.getIfPresent(version);
+        if (known == null) {
+            known = build.get();
+            pending.put(version, known);
+        }
+        return known;
+    }
 
-private record Version(GraphId graph, int number) {}
+    private record Version(GraphId graph, int number) {}
 
     private record Follower(GraphId graph, String branch) {}
 

@@ -85,19 +85,26 @@ public final class Committer {
             return commit(request, typed, true);
         } catch (Overtaken overtaken) {
             pauseBackfill(overtaken);
-return commit(request, typed, false);
+            return commit(request, typed, false);
         }
     }
 
     private void pauseBackfill(Overtaken writer) {
-long until = graphContext.store().time().plus(writer.spent.multipliedBy(PAUSE_FACTOR)).toEpochMilli();
-graphContext.store().transact(tx -> {
-tx.max(writer.space.migrationPause(), until);
-return until;
-});
-}
+        long until =
+                graphContext
+                        .store()
+                        .time()
+                        .plus(writer.spent.multipliedBy(PAUSE_FACTOR))
+                        .toEpochMilli();
+        graphContext
+                .store()
+                .transact(tx -> {
+                    tx.max(writer.space.migrationPause(), until);
+                    return until;
+                });
+    }
 
-private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
+    private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
         Clock clock = graphContext.environment().clock();
         long begun = clock.nanos();
         var attempts = new int[1];

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.write;
 
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -9,7 +8,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Tuple;

@@ -47,9 +47,11 @@ class SchemaConversionTest {
         return response.json().get("rows").toString();
     }
 
-    private static String ended(String operation) { return server.ended(operation).toString(); }
+    private static String ended(String operation) {
+        return server.ended(operation).toString();
+    }
 
-private static void apply(String graph, String branch, String schema) {
+    private static void apply(String graph, String branch, String schema) {
         var response =
                 server.post(
                         "/v1/graphs/" + graph + "/schema/apply",

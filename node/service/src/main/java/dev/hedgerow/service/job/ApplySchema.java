@@ -1,6 +1,5 @@
 package dev.hedgerow.service.job;
 
-import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -12,6 +11,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +39,11 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * The stored request.
      *
      * @param ifVersion the version that the branch must follow; 0 for any
- * @param planned the steps that were not additive when it was requested. Another change can come
- *     first, and this one must not undo that unasked.
- */
-    public record Request(String graph, String branch, String schema, int ifVersion, List<String> planned) {}
+     * @param planned the steps that were not additive when it was requested. Another change can
+     *     come first, and this one must not undo that unasked.
+     */
+    public record Request(
+            String graph, String branch, String schema, int ifVersion, List<String> planned) {}
 
     /** The result, for messages. */
     record AppliedSchema(String branch, int version, List<String> steps, long rowsIndexed) {}
@@ -129,8 +130,8 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 UnfinishedChange.CHANGE,
                 SchemaMigrationResult.class,
                 tx -> {
-refuseUnplanned(graph, request, requested);
-SchemaMigrationResult changed =
+                    refuseUnplanned(graph, request, requested);
+                    SchemaMigrationResult changed =
                             graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
                     return unfinished
                             .find(tx, this, request.graph(), request.branch(), changed.before())
@@ -140,19 +141,26 @@ SchemaMigrationResult changed =
     }
 
     /** The steps that read or hide rows. */
-public static List<String> notAdditive(List<SchemaMigrationResult.Assessment> steps) {
-return steps.stream().map(SchemaMigrationResult.Assessment::step).filter(step -> step.category() != SchemaStep.Category.ADDITIVE).map(SchemaStep::toString).toList();
-}
+    public static List<String> notAdditive(List<SchemaMigrationResult.Assessment> steps) {
+        return steps.stream()
+                .map(SchemaMigrationResult.Assessment::step)
+                .filter(step -> step.category() != SchemaStep.Category.ADDITIVE)
+                .map(SchemaStep::toString)
+                .toList();
+    }
 
-private static void refuseUnplanned(Graph graph, Request request, Schema requested) {
-for (String step : notAdditive(graph.planSchema(request.branch(), requested, 0).steps())) {
-if (!request.planned().contains(step)) {
-throw HedgerowException.of(Failure.SCHEMA_INVALID, "The schema of '%s' has changed since this request, which would now %s: plan again".formatted(request.branch(), step));
-}
-}
-}
+    private static void refuseUnplanned(Graph graph, Request request, Schema requested) {
+        for (String step : notAdditive(graph.planSchema(request.branch(), requested, 0).steps())) {
+            if (!request.planned().contains(step)) {
+                throw HedgerowException.of(
+                        Failure.SCHEMA_INVALID,
+                        "The schema of '%s' has changed since this request, which would now %s: plan again"
+                                .formatted(request.branch(), step));
+            }
+        }
+    }
 
-/** Combines the unfinished migration and this one into one result. */
+    /** Combines the unfinished migration and this one into one result. */
     private static SchemaMigrationResult together(
             SchemaMigrationResult earlier, SchemaMigrationResult changed) {
         var steps = new ArrayList<>(earlier.steps());

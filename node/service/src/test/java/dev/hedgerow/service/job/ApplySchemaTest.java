@@ -95,7 +95,14 @@ class ApplySchemaTest {
             var operations = new Operations(store, environment);
             return operations.enqueue(
                     type(new Graphs(store, environment)),
-                    new ApplySchema.Request(graph.id().value(), Branch.MAIN, schema, 0, ApplySchema.notAdditive(graph.planSchema(Branch.MAIN, Schemas.parse("s.pg", schema), 0).steps())),
+                    new ApplySchema.Request(
+                            graph.id().value(),
+                            Branch.MAIN,
+                            schema,
+                            0,
+                            ApplySchema.notAdditive(
+                                    graph.planSchema(Branch.MAIN, Schemas.parse("s.pg", schema), 0)
+                                            .steps())),
                     Origin.of("ann", "default"));
         }
 
