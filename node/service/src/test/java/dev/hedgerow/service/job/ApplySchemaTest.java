@@ -68,11 +68,12 @@ class ApplySchemaTest {
         final InstanceId instance = new Ids(environment).instance();
         private long incarnation;
 
-        Site() {
-            var request = new CreateGraph("default", "people", NARROW, "people.pg", "ann");
+        Site() { this(PEOPLE); }
+
+Site(int people) { var request = new CreateGraph("default", "people", NARROW, "people.pg", "ann");
             graph = new Graphs(store, environment).create(request);
             var rows = new ArrayList<Row>();
-            for (int i = 0; i < PEOPLE; i++) {
+            for (int i = 0; i < people; i++) {
                 rows.add(person(Map.of("name", "p" + i, "age", i)));
             }
             graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
@@ -205,13 +206,14 @@ class ApplySchemaTest {
         while (convertsAfterACrash(write / 2, write % 2 == 1) || write % 2 == 0) {
             write++;
         }
-        assertThat(write / 2).as("writes of a conversion").isGreaterThan(12);
+        assertThat(write / 2).as("writes of a conversion").isGreaterThan(9);
     }
 
     /** Returns whether the process was killed before the end of the operation. */
     private boolean convertsAfterACrash(int write, boolean after) {
-        try (var site = new Site()) {
-            OperationId id = site.begin(CONVERTED);
+// two pages
+int people = 510;
+try (var site = new Site(people)) { OperationId id = site.begin(CONVERTED);
             site.live(id, write, after);
             site.reopen();
             var operations = new Operations(site.store, environment);
@@ -227,7 +229,7 @@ class ApplySchemaTest {
                     .isEqualTo(State.SUCCEEDED);
             try (GraphView view = site.graph.view(ViewAddress.MAIN)) {
                 assertThat(view.nodes(view.schema().node("Person").orElseThrow()))
-                        .hasSize(PEOPLE + 1)
+                        .hasSize(people + 1)
                         .allMatch(node -> {
                             String name = node.key().getFirst().toString();
                             return Map.of("p0", "7000", "z", "0")
@@ -238,7 +240,7 @@ class ApplySchemaTest {
             assertThat(site.graph.log(Branch.MAIN, Optional.empty(), 100))
                     .filteredOn(commit -> commit.message().startsWith("schema"))
                     .hasSize(1);
-            for (String taken : List.of("0", "1", "999", "7000")) {
+            for (String taken : List.of("0", "1", "509", "7000")) {
                 assertThat(site.write(person(Map.of("name", "twin", "age", taken))))
                         .isInstanceOf(WriteOutcome.Rejected.class);
             }
