@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import java.time.Duration;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -37,7 +38,9 @@ public final class SchemaUseCases {
     /** The same before an operation, which checks all rows anyway, and for each of many graphs. */
     private static final long SAMPLED_ROWS = 10_000;
 
-    private final ServiceDependencies serviceDependencies;
+    private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(1);
+
+private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final ApplySchema applySchema;
@@ -144,10 +147,12 @@ public final class SchemaUseCases {
      * @throws HedgerowException SCHEMA_INVALID if the text is not a valid schema
      */
     public PlannedMigration plan(Principal principal, String graph, SchemaRequest requested) {
-        return plan(
-                authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph),
-                requested,
-                PLANNED_ROWS);
+        return plan(principal, graph, requested, PLANNED_ROWS); }
+
+/** The search for obstacles takes its turns with queries. */
+private PlannedMigration plan(Principal principal, String graph, SchemaRequest requested, long rowsMax) {
+Graph open = authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph);
+return serviceDependencies.queries().admit(principal.account(), PLAN_TIMEOUT, account -> account.bind(() -> plan(open, requested, rowsMax)));
     }
 
     private PlannedMigration plan(Graph graph, SchemaRequest requested, long rowsMax) {
@@ -187,9 +192,7 @@ public final class SchemaUseCases {
             Principal principal, CatalogEntry graph, String text, String file) {
         var requested =
                 new SchemaRequest(Branch.MAIN, text, file, Optional.empty(), Optional.empty());
-        return plan(
-                authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph.id().value()),
-                requested,
+        return plan(principal, graph.id().value(), requested,
                 SAMPLED_ROWS);
     }
 

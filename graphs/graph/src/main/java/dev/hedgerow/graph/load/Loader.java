@@ -60,7 +60,10 @@ public final class Loader {
     /** The maximum number of listed invalid lines. */
     static final int VIOLATIONS_MAX = 1_000;
 
-    private static final int PROGRESS_ROWS = 1_000;
+    /** Sources can be read only once, so this many rows are kept for a second attempt. */
+private static final int KEPT_ROWS = 20_000;
+
+private static final int PROGRESS_ROWS = 1_000;
 
     private final GraphContext graphContext;
     private final Committer committer;
@@ -71,16 +74,26 @@ public final class Loader {
     }
 
     public WriteOutcome load(LoadRequest request) {
-        try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
-            return write(input);
-        } catch (Committer.SchemaChanged moved) {
-            throw schemaChanged();
-        } catch (WriteRejected rejected) {
-            return rejected.outcome();
-        }
-    }
+        return load(request, true);
+}
 
-    /** See {@code Graph.commit}. */
+/** A small load can start again with its rows after a schema change. */
+private WriteOutcome load(LoadRequest request, boolean mayRepeat) {
+List<Row> rows;
+try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
+try {
+return write(input);
+} catch (Committer.SchemaChanged moved) {
+if (!mayRepeat || input.large || input.count > KEPT_ROWS) { throw schemaChanged(); }
+rows = input.kept;
+}
+} catch (WriteRejected rejected) {
+return rejected.outcome();
+}
+return load(request.withSources(List.of(RowSource.of("load", rows))), false);
+}
+
+/** See {@code Graph.commit}. */
     public WriteOutcome commit(Statement.Write write) {
         var request =
                 new LoadRequest(
@@ -200,6 +213,7 @@ public final class Loader {
         private final ExternalSorter sorter;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
         private final RowPrefetcher ahead;
+private final List<Row> kept = new ArrayList<>();
         private long count;
         private boolean large;
 
@@ -238,6 +252,7 @@ public final class Loader {
                 IdempotencyRecord.update(digest, row);
             }
             typing.add(row);
+if (!large && count < KEPT_ROWS) { kept.add(row); }
             if (++count % PROGRESS_ROWS == 0) {
                 progress();
             }

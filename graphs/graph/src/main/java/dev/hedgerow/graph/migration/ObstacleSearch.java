@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.migration;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.EntityKey;
@@ -39,7 +40,10 @@ final class ObstacleSearch {
     /** A plan answers a request, and an expression can be slow. */
     private static final Duration TIME_MAX = Duration.ofSeconds(20);
 
-    private final GraphContext context;
+    private static final long SORT_BYTES_MAX = 16 << 20;
+private static final long ROW_BYTES = 100;
+
+private final GraphContext context;
     private final Deadline deadline;
     private final BranchOverlay stored;
     private final RowMapper rows;
@@ -60,6 +64,9 @@ final class ObstacleSearch {
     }
 
     List<SchemaMigrationResult.Assessment> assess(SchemaPlan plan) {
+// the sorters spill beyond this, and the account is released with its request
+long sorted = plan.steps().stream().filter(step -> step.category().readsRows()).flatMap(step -> step.subject().stream()).mapToLong(stored::count).sum();
+ResourceAccount.current().reserve(Math.min(SORT_BYTES_MAX, ROW_BYTES * Math.min(sorted, rowsMax)));
         var target = new RowMapper(plan.result());
         PendingChange change =
                 PendingChange.of(context.history(), rows.schema(), plan.result(), plan.steps());
@@ -112,6 +119,7 @@ final class ObstacleSearch {
     }
 
     private boolean isLate() {
+ResourceAccount.current().checkpoint();
         return !deadline.left(context.environment().clock()).isPositive();
     }
 
@@ -128,7 +136,7 @@ final class ObstacleSearch {
 
     private boolean search(TypeChange change) {
         try (var claims =
-                new ExternalSorter(context.loads().folder(), context.loads().partBytes())) {
+                new ExternalSorter(context.loads().folder(), Math.min(SORT_BYTES_MAX, context.loads().partBytes()))) {
             boolean complete =
                     each(
                             change.type(),

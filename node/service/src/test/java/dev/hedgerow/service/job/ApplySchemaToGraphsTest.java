@@ -1,5 +1,10 @@
 package dev.hedgerow.service.job;
 
+import java.util.Map;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.WriteRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.Branch;
@@ -39,7 +44,7 @@ class ApplySchemaToGraphsTest {
 
     private final Environment environment = Environment.system();
 
-    /** Five graphs that match, of which one has an incompatible schema, and one that does not. */
+    /** Five graphs that match, of which one needs a conversion and one cannot have it, and one that does not. */
     private final class Site implements AutoCloseable {
         final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
         final Graphs graphs = new Graphs(store, environment);
@@ -49,13 +54,13 @@ class ApplySchemaToGraphsTest {
 
         Site() {
             for (String name : List.of("cust/1", "cust/2", "cust/4", "cust/5", "shop")) {
-                create(name, NARROW);
-            }
-            create("cust/3", OTHER);
+                create(name, name.equals("cust/2") ? OTHER : NARROW, "5"); }
+create("cust/3", OTHER, "old");
         }
 
-        private void create(String name, String schema) {
-            graphs.create(new CreateGraph("default", name, schema, "people.pg", "ann"));
+        private void create(String name, String schema, String age) {
+var row = new Row.NodeRow(new SourceLocation("test", 1), RowOperation.INSERT, "Person", Optional.empty(), Optional.empty(), Map.of("name", "ann", "age", age));
+graphs.create(new CreateGraph("default", name, schema, "people.pg", "ann")).write(WriteRequest.of(Branch.MAIN, List.of(row), "ann")).orThrow();
         }
 
         OperationId begin() {
@@ -103,7 +108,7 @@ class ApplySchemaToGraphsTest {
             return graphs.list("default", Optional.empty(), 10).stream()
                     .map(entry -> {
                         Graph graph = graphs.open(entry.id());
-                        return graph.log(Branch.MAIN, Optional.empty(), 10).size() - 1;
+                        return graph.log(Branch.MAIN, Optional.empty(), 10).size() - 2;
                     })
                     .toList();
         }
@@ -130,7 +135,7 @@ class ApplySchemaToGraphsTest {
                 assertThat(ended.output().orElseThrow())
                         .as("killed at %d", write)
                         .startsWith("{\"changed\":4,\"unchanged\":0,\"failed\":1,")
-                        .contains("Person.age", "\"count\":1,\"graphs\":[\"cust/3\"]");
+                        .contains("Rows prevent", "\"count\":1,\"graphs\":[\"cust/3\"]");
                 assertThat(site.migrations()).containsExactly(1, 1, 0, 1, 1, 0);
             }
         }
