@@ -3,7 +3,6 @@ package dev.hedgerow.graph.branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -89,7 +88,7 @@ public final class CommitPath {
      * is no path.
      */
     private boolean walk(Visitor visitor) {
-        if (!new SchemaHistory(context)
+        if (!context.history()
                 .unreadable(
                         context.rows(from.schemaVersion()).schema(),
                         context.rows(to.schemaVersion()).schema())

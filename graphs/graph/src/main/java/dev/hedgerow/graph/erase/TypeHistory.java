@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.erase;
 
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -20,7 +19,7 @@ final class TypeHistory {
     private final NavigableMap<Integer, List<EntityType>> types = new TreeMap<>();
 
     TypeHistory(Reader now, GraphContext graph) {
-        versions = new SchemaHistory(graph).all(now);
+        versions = graph.versions(now);
         for (Schema schema : versions) {
             Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
                     .forEach(type ->

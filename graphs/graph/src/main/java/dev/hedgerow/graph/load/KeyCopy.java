@@ -5,7 +5,6 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -62,7 +61,7 @@ public final class KeyCopy {
         this.stored = stored;
         this.current = current;
         this.target = target;
-        var history = new SchemaHistory(context);
+        var history = context.history();
         for (SchemaStep.ChangeKey key : keys) {
             TypeRowCodec after = target.of(key.after());
             copies.put(

@@ -1,58 +1,47 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.store.Reader;
+import dev.hedgerow.schema.Schemas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** The stored versions of a graph's schema, and which parts rows can have. Not thread-safe. */
 public final class SchemaHistory {
-    private final GraphContext context;
+    private final IntFunction<Schema> versions;
+    private final IntFunction<Set<Integer>> lineage;
+    private final Schemas.Expressions expressions;
     private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
 
-    public SchemaHistory(GraphContext context) {
-        this.context = context;
+    /**
+     * @param lineage gives a version and those that it was made from
+     */
+    public SchemaHistory(
+            IntFunction<Schema> versions,
+            IntFunction<Set<Integer>> lineage,
+            Schemas.Expressions expressions) {
+        this.versions = versions;
+        this.lineage = lineage;
+        this.expressions = expressions;
     }
 
-    public RowMapper rows(int version) {
-        return context.rows(version);
+    Schema schema(int version) {
+        return versions.apply(version);
     }
 
-    Graphs.Expressions expressions() {
-        return context.schemas().expressions();
-    }
-
-    /** The versions of all branches, oldest first. */
-    public List<Schema> all(Reader reader) {
-        return IntStream.rangeClosed(1, SchemaVersions.newest(reader, context.id()))
-                .mapToObj(each -> rows(each).schema())
-                .toList();
-    }
-
-    /** The version and those that it was made from. */
-    Set<Integer> ancestors(int version) {
-        return ancestors.computeIfAbsent(
-                version,
-                _ -> {
-                    try (var now = context.store().snapshot()) {
-                        return SchemaVersions.ancestors(now, context.id(), version);
-                    }
-                });
+    Schemas.Expressions expressions() {
+        return expressions;
     }
 
     private Stream<EntityType> past(int version, int type) {
-        return ancestors(version).stream().flatMap(each -> rows(each).schema().find(type).stream());
+        return ancestors.computeIfAbsent(version, lineage::apply).stream()
+                .flatMap(each -> schema(each).find(type).stream());
     }
 
     /** Whether a branch with this version can have stored rows of the type. */

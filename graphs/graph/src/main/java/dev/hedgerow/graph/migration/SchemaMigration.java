@@ -19,7 +19,6 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
@@ -32,10 +31,8 @@ import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,8 +41,6 @@ import java.util.stream.Stream;
  * are filled after the commit; see {@link IndexBackfill}.
  */
 public final class SchemaMigration {
-    /** An operation records only the message of its failure, so that names some rows. */
-    private static final int NAMED_MAX = 3;
 
     private static final Duration LOCK_WAIT = Duration.ofMillis(100);
 
@@ -75,7 +70,7 @@ public final class SchemaMigration {
         return Schemas.evolve(
                 context.rows(version).schema(),
                 requested,
-                new SchemaHistory(context).all(reader),
+                context.versions(reader),
                 SchemaVersions.ancestors(reader, context.id(), version));
     }
 
@@ -137,12 +132,7 @@ public final class SchemaMigration {
         }
         if (plan.readsRows()) {
             // an invalid expression must fail here, and not in every writer
-            var _ =
-                    PendingChange.of(
-                            new SchemaHistory(context),
-                            context.rows(version),
-                            new RowMapper(plan.result()),
-                            plan.steps());
+            var _ = PendingChange.of(context.history(), current, plan.result(), plan.steps());
             tx.put(
                     GraphKeys.branch(context.id(), name),
                     branch.withPending(plan.result().version()).value(false));
@@ -175,7 +165,7 @@ public final class SchemaMigration {
         tx.put(
                 GraphKeys.branch(context.id(), branch.name()),
                 branch.withSchema(rows.schema().version()).value(false));
-        var history = new SchemaHistory(context);
+        var history = context.history();
         Schema before = context.rows(branch.schemaVersion()).schema();
         for (TypeRowCodec type : rows.all()) {
             int number = type.type().number();
@@ -229,7 +219,7 @@ public final class SchemaMigration {
                     new KeyCopy(context, open.layers(), rows, target, rows.pending().keys())
                             .write(BulkLoadSink.of(load, open.layers()), violations, progress);
             if (!violations.isEmpty()) {
-                throw prevented(violations.first());
+                throw RowBackfill.prevented(violations.first());
             }
             load.finish();
             publish(
@@ -277,18 +267,6 @@ public final class SchemaMigration {
                 Failure.WRONG_STATE,
                 "The schema change of '%s' was abandoned, and nothing was changed: apply it again"
                         .formatted(branch.name()));
-    }
-
-    static HedgerowException prevented(List<Violation> rows) {
-        return HedgerowException.refused(
-                Failure.SCHEMA_INVALID,
-                "Rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
-                        + rows.stream()
-                                .limit(NAMED_MAX)
-                                .map(Violation::toString)
-                                .collect(Collectors.joining("; ")),
-                Map.of("rows", rows.size()),
-                rows);
     }
 
     /** See {@code Graph.abandonSchema}. */

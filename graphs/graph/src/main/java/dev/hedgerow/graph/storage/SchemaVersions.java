@@ -2,9 +2,6 @@ package dev.hedgerow.graph.storage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.migration.PendingChange;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * The schema versions of graphs. They are counted for each graph over all branches, and each
@@ -35,9 +33,9 @@ public final class SchemaVersions {
 
     private final Cache<Version, RowMapper> pending = cache();
     private final LongAdder backfilled = new LongAdder();
-    private final Graphs.Expressions expressions;
+    private final Schemas.Expressions expressions;
 
-    public SchemaVersions(Graphs.Expressions expressions) {
+    public SchemaVersions(Schemas.Expressions expressions) {
         this.expressions = expressions;
     }
 
@@ -46,27 +44,18 @@ public final class SchemaVersions {
         return backfilled;
     }
 
-    public Graphs.Expressions expressions() {
+    public Schemas.Expressions expressions() {
         return expressions;
     }
 
     /**
      * The mapper for writers of a branch with a pending version, which has only one predecessor.
      */
-    RowMapper pending(GraphContext context, BranchRecord branch) {
-        var version = new Version(context.id(), branch.pendingVersion());
+    RowMapper pending(GraphId graph, int number, Supplier<RowMapper> build) {
+        var version = new Version(graph, number);
         RowMapper known = pending.getIfPresent(version);
         if (known == null) {
-            RowMapper current = context.rows(branch.schemaVersion());
-            RowMapper target = context.rows(branch.pendingVersion());
-            known =
-                    new RowMapper(
-                            current.schema(),
-                            PendingChange.of(
-                                    new SchemaHistory(context),
-                                    current,
-                                    target,
-                                    Schemas.compare(current.schema(), target.schema())));
+            known = build.get();
             pending.put(version, known);
         }
         return known;

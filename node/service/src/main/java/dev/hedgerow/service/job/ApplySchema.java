@@ -12,6 +12,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.store.Transaction;
@@ -47,10 +48,12 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * The stored request.
      *
      * @param ifVersion the version that the branch must follow; 0 for any
+     * @param planned the steps that were not additive when it was requested. Another change can
+     *     come first, and this one must not undo that unasked.
      * @param allowDataLoss whether what it drops is erased from all history
      */
     public record Request(
-            String graph, String branch, String schema, int ifVersion, boolean allowDataLoss) {}
+            String graph, String branch, String schema, int ifVersion, List<String> planned, boolean allowDataLoss) {}
 
     /**
      * The result, for messages.
@@ -151,6 +154,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 UnfinishedChange.CHANGE,
                 SchemaMigrationResult.class,
                 tx -> {
+                    refuseUnplanned(graph, request, requested);
                     SchemaMigrationResult changed =
                             request.allowDataLoss()
                                     ? dropHard(tx, graph, request, steps)
@@ -177,6 +181,26 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
         return graph.changeSchema(
                 tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
+}
+
+    /** The steps that read or hide rows. */
+    public static List<String> notAdditive(List<SchemaMigrationResult.Assessment> steps) {
+        return steps.stream()
+                .map(SchemaMigrationResult.Assessment::step)
+                .filter(step -> step.category() != SchemaStep.Category.ADDITIVE)
+                .map(SchemaStep::toString)
+                .toList();
+    }
+
+    private static void refuseUnplanned(Graph graph, Request request, Schema requested) {
+        for (String step : notAdditive(graph.planSchema(request.branch(), requested, 0).steps())) {
+            if (!request.planned().contains(step)) {
+                throw HedgerowException.of(
+                        Failure.SCHEMA_INVALID,
+                        "The schema of '%s' has changed since this request, which would now %s: plan again"
+                                .formatted(request.branch(), step));
+            }
+        }
     }
 
     /** Combines the unfinished migration and this one into one result. */

@@ -32,6 +32,7 @@ import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
@@ -123,7 +124,7 @@ final class EraseTest {
                             ? operations.enqueue(
                                     tx,
                                     (ApplySchema) types.getLast(),
-                                    new ApplySchema.Request(id.value(), Branch.MAIN, KEPT, 0, true),
+                                    new ApplySchema.Request(id.value(), Branch.MAIN, KEPT, 0, ApplySchema.notAdditive(new Graphs(store, environment).open(id).planSchema(Branch.MAIN, Schemas.parse("s.pg", KEPT), 0).steps()), true),
                                     origin)
                             : operations.enqueue(
                                     tx,
