@@ -81,6 +81,8 @@ class IdempotencyTest {
         restore(writes, graph, towns);
         history(writes, graph, towns);
         schema(writes, graph, towns);
+        storage(writes, graph);
+
         put(
                 writes,
                 "POST /v1/backup",
@@ -252,6 +254,31 @@ class IdempotencyTest {
         writes.put(
                 "PUT /v1/graphs/{graph}/dump",
                 new Write("/v1/graphs/loaded/dump", dump, "/v1/graphs/other/dump", dump));
+    }
+
+    private void storage(Map<String, Write> writes, String graph) {
+        String kept = "/v1/graphs/kept";
+        String gone = "/v1/graphs/gone";
+        server.towns("kept");
+        server.post(kept + "/mutate", ops("V"));
+        server.towns("gone");
+        server.ask(server.token(), "DELETE", gone, null, Map.of());
+        put(
+                writes,
+                "PUT /v1/graphs/{graph}/retention",
+                kept + "/retention",
+                Map.of("days", 30),
+                Map.of("days", 31));
+        writes.put(
+                graph + "/compact",
+                new Write(kept + "/compact", "", "/v1/graphs/spare/compact", ""));
+        put(
+                writes,
+                graph + "/erase",
+                kept + "/erase",
+                Map.of("type", "Town", "key", List.of("V")),
+                Map.of("type", "Town", "key", List.of("W")));
+        put(writes, graph + "/undelete", gone + "/undelete", Map.of(), Map.of("name", "other"));
     }
 
     private void restore(Map<String, Write> writes, String graph, String towns) {
