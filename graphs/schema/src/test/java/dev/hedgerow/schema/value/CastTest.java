@@ -2,6 +2,7 @@ package dev.hedgerow.schema.value;
 
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
