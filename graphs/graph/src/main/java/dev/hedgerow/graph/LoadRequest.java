@@ -42,9 +42,14 @@ public record LoadRequest(
     }
 
     /** The same request with another mode. */
-    public LoadRequest mode(Mode requested) { return new LoadRequest( branch, sources, message, actor, idempotencyKey, progress, requested); }
+    public LoadRequest mode(Mode requested) {
+        return new LoadRequest(
+                branch, sources, message, actor, idempotencyKey, progress, requested);
+    }
 
-public LoadRequest withSources(List<RowSource> others) { return new LoadRequest(branch, others, message, actor, idempotencyKey, progress, mode); }
+    public LoadRequest withSources(List<RowSource> others) {
+        return new LoadRequest(branch, others, message, actor, idempotencyKey, progress, mode);
+    }
 
     /** Receives the progress of a load. */
     @FunctionalInterface

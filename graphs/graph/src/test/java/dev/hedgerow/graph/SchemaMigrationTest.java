@@ -1,9 +1,9 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.files.RowSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import java.nio.file.Path;
@@ -123,16 +123,25 @@ class SchemaMigrationTest {
     }
 
     @Test
-void smallLoadThatSpansTheCommitIsParsedAgain() {
-SchemaMigrationResult change = test.begin(MAIN, NUMERIC);
-test.store.beforeNextCommit(() -> test.complete(MAIN, change, (_, _) -> {}));
+    void smallLoadThatSpansTheCommitIsParsedAgain() {
+        SchemaMigrationResult change = test.begin(MAIN, NUMERIC);
+        test.store.beforeNextCommit(() -> test.complete(MAIN, change, (_, _) -> {}));
 
-test.graph.load(LoadRequest.of(MAIN, List.of(RowSource.of("people", List.of(test.person("cid", "age", "7")))), "ann")).orThrow();
+        test.graph
+                .load(
+                        LoadRequest.of(
+                                MAIN,
+                                List.of(
+                                        RowSource.of(
+                                                "people", List.of(test.person("cid", "age", "7")))),
+                                "ann"))
+                .orThrow();
 
-assertThat(test.property(MAIN, "cid", "age")).isEqualTo(7L);
-}
+        assertThat(test.property(MAIN, "cid", "age")).isEqualTo(7L);
+    }
 
-@Test void committedChangeIsRecognizedAfterLaterOnes() {
+    @Test
+    void committedChangeIsRecognizedAfterLaterOnes() {
         test.migrate(MAIN, NUMERIC);
         test.migrate(MAIN, SCHEMA);
         var head = test.graph.head(MAIN);

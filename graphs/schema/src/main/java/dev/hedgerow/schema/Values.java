@@ -51,13 +51,19 @@ public final class Values {
      * becomes something else. Nothing is rounded or cut, except to the nearest float.
      */
     public static Outcome cast(Property property, Object value, String place) {
-        ValueType element = property.type() instanceof ValueType.ListOf list ? list.element() : property.type();
-Object first = value instanceof List<?> list && !list.isEmpty() ? list.getFirst() : value;
-if (first instanceof Number && (element == ValueType.Scalar.DATE || element == ValueType.Scalar.DATE_TIME)) {
-// a load assumes milliseconds, which would turn Unix times into January 1970
-return new Refused(new Violation(place, "%s: %s has no unit of time".formatted(property.name(), first), "use datetime.fromEpoch() or datetime.fromEpochMillis()"));
-}
-return typed(property, raw(property.type(), value), place);
+        ValueType element =
+                property.type() instanceof ValueType.ListOf list ? list.element() : property.type();
+        Object first = value instanceof List<?> list && !list.isEmpty() ? list.getFirst() : value;
+        if (first instanceof Number
+                && (element == ValueType.Scalar.DATE || element == ValueType.Scalar.DATE_TIME)) {
+            // a load assumes milliseconds, which would turn Unix times into January 1970
+            return new Refused(
+                    new Violation(
+                            place,
+                            "%s: %s has no unit of time".formatted(property.name(), first),
+                            "use datetime.fromEpoch() or datetime.fromEpochMillis()"));
+        }
+        return typed(property, raw(property.type(), value), place);
     }
 
     private static @Nullable Object raw(ValueType to, Object value) {

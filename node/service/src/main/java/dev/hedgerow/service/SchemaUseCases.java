@@ -1,6 +1,5 @@
 package dev.hedgerow.service;
 
-import java.time.Duration;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -23,6 +22,7 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class SchemaUseCases {
 
     private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(1);
 
-private final ServiceDependencies serviceDependencies;
+    private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final ApplySchema applySchema;
@@ -147,12 +147,19 @@ private final ServiceDependencies serviceDependencies;
      * @throws HedgerowException SCHEMA_INVALID if the text is not a valid schema
      */
     public PlannedMigration plan(Principal principal, String graph, SchemaRequest requested) {
-        return plan(principal, graph, requested, PLANNED_ROWS); }
+        return plan(principal, graph, requested, PLANNED_ROWS);
+    }
 
-/** The search for obstacles takes its turns with queries. */
-private PlannedMigration plan(Principal principal, String graph, SchemaRequest requested, long rowsMax) {
-Graph open = authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph);
-return serviceDependencies.queries().admit(principal.account(), PLAN_TIMEOUT, account -> account.bind(() -> plan(open, requested, rowsMax)));
+    /** The search for obstacles takes its turns with queries. */
+    private PlannedMigration plan(
+            Principal principal, String graph, SchemaRequest requested, long rowsMax) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph);
+        return serviceDependencies
+                .queries()
+                .admit(
+                        principal.account(),
+                        PLAN_TIMEOUT,
+                        account -> account.bind(() -> plan(open, requested, rowsMax)));
     }
 
     private PlannedMigration plan(Graph graph, SchemaRequest requested, long rowsMax) {
@@ -192,8 +199,7 @@ return serviceDependencies.queries().admit(principal.account(), PLAN_TIMEOUT, ac
             Principal principal, CatalogEntry graph, String text, String file) {
         var requested =
                 new SchemaRequest(Branch.MAIN, text, file, Optional.empty(), Optional.empty());
-        return plan(principal, graph.id().value(), requested,
-                SAMPLED_ROWS);
+        return plan(principal, graph.id().value(), requested, SAMPLED_ROWS);
     }
 
     /**

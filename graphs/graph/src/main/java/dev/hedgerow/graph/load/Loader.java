@@ -61,9 +61,9 @@ public final class Loader {
     static final int VIOLATIONS_MAX = 1_000;
 
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
-private static final int KEPT_ROWS = 20_000;
+    private static final int KEPT_ROWS = 20_000;
 
-private static final int PROGRESS_ROWS = 1_000;
+    private static final int PROGRESS_ROWS = 1_000;
 
     private final GraphContext graphContext;
     private final Committer committer;
@@ -75,25 +75,27 @@ private static final int PROGRESS_ROWS = 1_000;
 
     public WriteOutcome load(LoadRequest request) {
         return load(request, true);
-}
+    }
 
-/** A small load can start again with its rows after a schema change. */
-private WriteOutcome load(LoadRequest request, boolean mayRepeat) {
-List<Row> rows;
-try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
-try {
-return write(input);
-} catch (Committer.SchemaChanged moved) {
-if (!mayRepeat || input.large || input.count > KEPT_ROWS) { throw schemaChanged(); }
-rows = input.kept;
-}
-} catch (WriteRejected rejected) {
-return rejected.outcome();
-}
-return load(request.withSources(List.of(RowSource.of("load", rows))), false);
-}
+    /** A small load can start again with its rows after a schema change. */
+    private WriteOutcome load(LoadRequest request, boolean mayRepeat) {
+        List<Row> rows;
+        try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
+            try {
+                return write(input);
+            } catch (Committer.SchemaChanged moved) {
+                if (!mayRepeat || input.large || input.count > KEPT_ROWS) {
+                    throw schemaChanged();
+                }
+                rows = input.kept;
+            }
+        } catch (WriteRejected rejected) {
+            return rejected.outcome();
+        }
+        return load(request.withSources(List.of(RowSource.of("load", rows))), false);
+    }
 
-/** See {@code Graph.commit}. */
+    /** See {@code Graph.commit}. */
     public WriteOutcome commit(Statement.Write write) {
         var request =
                 new LoadRequest(
@@ -213,7 +215,7 @@ return load(request.withSources(List.of(RowSource.of("load", rows))), false);
         private final ExternalSorter sorter;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
         private final RowPrefetcher ahead;
-private final List<Row> kept = new ArrayList<>();
+        private final List<Row> kept = new ArrayList<>();
         private long count;
         private boolean large;
 
@@ -252,7 +254,9 @@ private final List<Row> kept = new ArrayList<>();
                 IdempotencyRecord.update(digest, row);
             }
             typing.add(row);
-if (!large && count < KEPT_ROWS) { kept.add(row); }
+            if (!large && count < KEPT_ROWS) {
+                kept.add(row);
+            }
             if (++count % PROGRESS_ROWS == 0) {
                 progress();
             }

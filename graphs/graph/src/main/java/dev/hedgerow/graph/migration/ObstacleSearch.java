@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Difference;
 import dev.hedgerow.graph.EntityKey;
@@ -17,6 +16,7 @@ import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
@@ -40,10 +40,10 @@ final class ObstacleSearch {
     /** A plan answers a request, and an expression can be slow. */
     private static final Duration TIME_MAX = Duration.ofSeconds(20);
 
-    private static final long SORT_BYTES_MAX = 16 << 20;
-private static final long ROW_BYTES = 100;
+    private static final int SORT_BYTES_MAX = 16 << 20;
+    private static final long ROW_BYTES = 100;
 
-private final GraphContext context;
+    private final GraphContext context;
     private final Deadline deadline;
     private final BranchOverlay stored;
     private final RowMapper rows;
@@ -64,9 +64,15 @@ private final GraphContext context;
     }
 
     List<SchemaMigrationResult.Assessment> assess(SchemaPlan plan) {
-// the sorters spill beyond this, and the account is released with its request
-long sorted = plan.steps().stream().filter(step -> step.category().readsRows()).flatMap(step -> step.subject().stream()).mapToLong(stored::count).sum();
-ResourceAccount.current().reserve(Math.min(SORT_BYTES_MAX, ROW_BYTES * Math.min(sorted, rowsMax)));
+        // the sorters spill beyond this, and the account is released with its request
+        long sorted =
+                plan.steps().stream()
+                        .filter(step -> step.category().readsRows())
+                        .flatMap(step -> step.subject().stream())
+                        .mapToLong(stored::count)
+                        .sum();
+        ResourceAccount.current()
+                .reserve(Math.min(SORT_BYTES_MAX, ROW_BYTES * Math.min(sorted, rowsMax)));
         var target = new RowMapper(plan.result());
         PendingChange change =
                 PendingChange.of(context.history(), rows.schema(), plan.result(), plan.steps());
@@ -119,7 +125,7 @@ ResourceAccount.current().reserve(Math.min(SORT_BYTES_MAX, ROW_BYTES * Math.min(
     }
 
     private boolean isLate() {
-ResourceAccount.current().checkpoint();
+        ResourceAccount.current().checkpoint();
         return !deadline.left(context.environment().clock()).isPositive();
     }
 
@@ -136,7 +142,9 @@ ResourceAccount.current().checkpoint();
 
     private boolean search(TypeChange change) {
         try (var claims =
-                new ExternalSorter(context.loads().folder(), Math.min(SORT_BYTES_MAX, context.loads().partBytes()))) {
+                new ExternalSorter(
+                        context.loads().folder(),
+                        Math.min(SORT_BYTES_MAX, context.loads().partBytes()))) {
             boolean complete =
                     each(
                             change.type(),

@@ -68,9 +68,12 @@ class ApplySchemaTest {
         final InstanceId instance = new Ids(environment).instance();
         private long incarnation;
 
-        Site() { this(PEOPLE); }
+        Site() {
+            this(PEOPLE);
+        }
 
-Site(int people) { var request = new CreateGraph("default", "people", NARROW, "people.pg", "ann");
+        Site(int people) {
+            var request = new CreateGraph("default", "people", NARROW, "people.pg", "ann");
             graph = new Graphs(store, environment).create(request);
             var rows = new ArrayList<Row>();
             for (int i = 0; i < people; i++) {
@@ -211,9 +214,10 @@ Site(int people) { var request = new CreateGraph("default", "people", NARROW, "p
 
     /** Returns whether the process was killed before the end of the operation. */
     private boolean convertsAfterACrash(int write, boolean after) {
-// two pages
-int people = 510;
-try (var site = new Site(people)) { OperationId id = site.begin(CONVERTED);
+        // two pages
+        int people = 510;
+        try (var site = new Site(people)) {
+            OperationId id = site.begin(CONVERTED);
             site.live(id, write, after);
             site.reopen();
             var operations = new Operations(site.store, environment);

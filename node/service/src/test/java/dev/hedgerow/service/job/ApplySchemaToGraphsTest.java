@@ -1,16 +1,15 @@
 package dev.hedgerow.service.job;
 
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.graph.WriteRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Ids;
@@ -27,6 +26,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,10 @@ class ApplySchemaToGraphsTest {
 
     private final Environment environment = Environment.system();
 
-    /** Five graphs that match, of which one needs a conversion and one cannot have it, and one that does not. */
+    /**
+     * Five graphs that match, of which one needs a conversion and one cannot have it, and one that
+     * does not.
+     */
     private final class Site implements AutoCloseable {
         final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
         final Graphs graphs = new Graphs(store, environment);
@@ -54,13 +57,23 @@ class ApplySchemaToGraphsTest {
 
         Site() {
             for (String name : List.of("cust/1", "cust/2", "cust/4", "cust/5", "shop")) {
-                create(name, name.equals("cust/2") ? OTHER : NARROW, "5"); }
-create("cust/3", OTHER, "old");
+                create(name, name.equals("cust/2") ? OTHER : NARROW, "5");
+            }
+            create("cust/3", OTHER, "old");
         }
 
         private void create(String name, String schema, String age) {
-var row = new Row.NodeRow(new SourceLocation("test", 1), RowOperation.INSERT, "Person", Optional.empty(), Optional.empty(), Map.of("name", "ann", "age", age));
-graphs.create(new CreateGraph("default", name, schema, "people.pg", "ann")).write(WriteRequest.of(Branch.MAIN, List.of(row), "ann")).orThrow();
+            var row =
+                    new Row.NodeRow(
+                            new SourceLocation("test", 1),
+                            RowOperation.INSERT,
+                            "Person",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Map.of("name", "ann", "age", age));
+            graphs.create(new CreateGraph("default", name, schema, "people.pg", "ann"))
+                    .write(WriteRequest.of(Branch.MAIN, List.of(row), "ann"))
+                    .orThrow();
         }
 
         OperationId begin() {

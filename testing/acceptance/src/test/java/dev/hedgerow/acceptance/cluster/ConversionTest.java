@@ -102,7 +102,6 @@ class ConversionTest {
         try (var node =
                 new PackagedNode(
                         PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
-            node.keepPort();
             node.start();
             survives(
                     () -> node.client(PATIENCE),
