@@ -21,6 +21,7 @@ from .models import (
     Commit,
     Diff,
     GraphInfo,
+    GraphStorage,
     MergePreview,
     NodeChange,
     Release,
@@ -433,28 +434,58 @@ class Graph:
         """Reads the graph into memory, so that the first query does not have to."""
         return operation_of(self._transport, self._post("warm", None, key))
 
-    def plan_schema(self, schema: str | os.PathLike[str], *, at: str = "main") -> SchemaPlan:
+    def plan_schema(
+        self, schema: str | os.PathLike[str], *, at: str = "main", allow_data_loss: bool = False
+    ) -> SchemaPlan:
         """The steps that ``apply_schema`` would make, and the rows that prevent them."""
-        body = {**schema_text(schema), "on": at}
+        body = {**schema_text(schema), "on": at, "allowDataLoss": allow_data_loss}
         call = Call("POST", self._path("schema", "plan"), body=body)
         return build(SchemaPlan, self._transport.json(call))
 
     def apply_schema(
-        self, schema: str | os.PathLike[str], *, at: str = "main", key: str | None = None
+        self,
+        schema: str | os.PathLike[str],
+        *,
+        at: str = "main",
+        allow_data_loss: bool = False,
+        key: str | None = None,
     ) -> Operation | None:
         """Migrates a branch to a schema. ``None`` if nothing changes.
 
         Args:
             schema: The path of a ``.pg`` file, or a text in the schema language.
             at: The branch.
+            allow_data_loss: Erases what it drops from all history. A second operation does that;
+                ``output["erasure"]`` is its id.
             key: The idempotency key.
         """
-        plan = self._post("schema/apply", {**schema_text(schema), "on": at}, key)
+        body = {**schema_text(schema), "on": at, "allowDataLoss": allow_data_loss}
+        plan = self._post("schema/apply", body, key)
         return operation_of(self._transport, plan["operation"]) if plan.get("operation") else None
 
-    def delete(self, *, key: str | None = None) -> Operation:
-        """Deletes the graph with its history. The operation removes its files."""
-        call = Call("DELETE", self._path(), key=key or new_key())
+    def storage(self) -> GraphStorage:
+        """The retention, and the bytes of the state and of the history."""
+        return build(GraphStorage, self._get("storage"))
+
+    def retain(self, days: int | None, *, key: str | None = None) -> GraphStorage:
+        """Sets how long old commits stay readable; ``None`` for ever."""
+        body = {} if days is None else {"days": days}
+        call = Call("PUT", self._path("retention"), body=body, key=key or new_key())
+        return build(GraphStorage, self._transport.json(call))
+
+    def compact(self, *, key: str | None = None) -> Operation:
+        """Frees the disk space of history that the retention does not keep."""
+        return operation_of(self._transport, self._post("compact", None, key))
+
+    def erase(self, type: str, *node_key: str | int, key: str | None = None) -> Operation:
+        """Erases a node and its edges from all history and files. The output is a report."""
+        body = {"type": type, "key": [str(part) for part in node_key]}
+        return operation_of(self._transport, self._post("erase", body, key))
+
+    def delete(self, *, purge: bool = False, key: str | None = None) -> Operation:
+        """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
+        query = {"purge": "true"} if purge else {}
+        call = Call("DELETE", self._path(), query, key=key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
     def _path(self, *segments: str) -> str:

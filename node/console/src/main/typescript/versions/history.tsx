@@ -2,13 +2,14 @@
 import { useState } from "react";
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { GitBranch, GitMerge, SquareTerminal, Table2 } from "lucide-react";
-import type { Commit } from "../base/api";
+import type { Commit, GraphStorage } from "../base/api";
 import { get, graphPath, useBranches, useCommits, useTags } from "../base/data";
 import { count, short, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Segments, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
 import { Page } from "../frame";
+import { bytes } from "../operate/data";
 import { Difference } from "./difference";
 import { LanePicture, type Lanes, lanes, lanesWidth } from "./lanes";
 import { PickButton } from "./pick";
@@ -113,6 +114,7 @@ function CommitItem({
                     ))}
                     {commit.mergedFrom && <GitMerge />}
                     {commit.message || "No message"}
+                    {!commit.readable && <span className="faint"> (expired)</span>}
                 </span>
                 <CommitCounts commit={commit} />
                 <span className="muted ellipsis">{commit.actor}</span>
@@ -121,9 +123,21 @@ function CommitItem({
                     <Time of={commit.at} />
                 </span>
             </summary>
-            {open && <CommitDetails {...options} />}
+            {open && commit.readable && <CommitDetails {...options} />}
+            {open && !commit.readable && <p className="faint">This commit is older than the graph's retention.</p>}
         </details>
     );
+}
+
+function Retention({ graph }: { graph: string }) {
+    const { data } = useQuery({
+        queryKey: ["storage", graph],
+        queryFn: ({ signal }) => get<GraphStorage>(`${graphPath(graph)}/storage`, signal),
+    });
+    if (!data) return null;
+    const kept = data.retentionDays ? `Commits stay readable for ${data.retentionDays} d` : "The whole history is kept";
+    const sizes = `State: ${bytes(data.stateBytes)}, history: ${bytes(data.historyBytes)}`;
+    return <p className="faint">{`${kept}. ${sizes}.`}</p>;
 }
 
 function CommitGraph({
@@ -251,6 +265,7 @@ export default function HistoryView({ graph, branch }: { graph: string; branch: 
                     </>
                 )}
             </Loaded>
+            <Retention graph={graph} />
         </Page>
     );
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
@@ -212,7 +213,7 @@ public final class Graph {
      *
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if the load would be refused
      */
-    public LoadPreview previewLoad(LoadRequest request) {
+    public LoadRequest.Preview previewLoad(LoadRequest request) {
         return loader.preview(request);
     }
 
@@ -402,7 +403,7 @@ public final class Graph {
     }
 
     /** Previews a restore. Writes nothing. */
-    public LoadPreview previewRestore(RestoreRequest request) {
+    public LoadRequest.Preview previewRestore(RestoreRequest request) {
         return restoration.preview(request);
     }
 

@@ -6,7 +6,6 @@ import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
 import dev.hedgerow.graph.archive.StagedGraph;
 import dev.hedgerow.graph.branch.Branches;
-import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -217,9 +216,7 @@ public final class Graphs {
 
     /** The graph whose {@linkplain Graph#keys keys} begin where the range begins, if it exists. */
     public Optional<CatalogEntry> startingAt(KeyRange range) {
-        return range.startAfter().isPresent()
-                ? Optional.empty()
-                : GraphKeys.startingAt(range.from()).flatMap(this::find);
+        return ownerOf(range).flatMap(this::find);
     }
 
     /** {@link #entry(GraphId)}, or empty if the graph does not exist. */
@@ -242,6 +239,15 @@ public final class Graphs {
                         HedgerowException.of(
                                 Failure.GRAPH_NOT_FOUND,
                                 "There is no graph %s, or it was deleted".formatted(id)));
+    }
+
+    /** The entry of a graph that exists or has existed. */
+    public CatalogEntry lastEntry(GraphId id) {
+        try (var now = store.snapshot()) {
+            return now.get(graphKey(id))
+                    .map(row -> decode(id, row.tuple()))
+                    .orElseGet(() -> entry(now, id));
+        }
     }
 
     /** The graph with this name. */
@@ -285,7 +291,7 @@ public final class Graphs {
         return StreamSupport.stream(reader.stream(GraphKeys.names(tenant)).spliterator(), false);
     }
 
-    private void count(Transaction tx, String tenant, String actor, long delta) {
+    void count(Transaction tx, String tenant, String actor, long delta) {
         counter(tenant).add(tx, delta);
         counter(tenant, actor).add(tx, delta);
     }
@@ -316,64 +322,48 @@ public final class Graphs {
         if (entry.name().equals(name)) {
             return entry;
         }
-        requireFree(tx, entry.tenant(), name);
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
-        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(id.value()));
-        var renamed = new CatalogEntry(id, entry.tenant(), name, entry.created(), entry.actor());
-        tx.put(graphKey(id), encode(renamed, Optional.empty()));
-        return renamed;
+        return takeName(tx, entry, name);
+    }
+
+    CatalogEntry takeName(Transaction tx, CatalogEntry entry, String name) {
+        requireFree(tx, entry.tenant(), name);
+        tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
+        var named =
+                new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
+        tx.put(graphKey(entry.id()), encode(named, Optional.empty()));
+        return named;
+    }
+
+    /** The keys of a graph, also of a deleted one. */
+    public static KeyRange keys(GraphId id) {
+        return GraphKeys.all(id);
+    }
+
+    /** The graph whose {@link #keys} these are. */
+    public static Optional<GraphId> ownerOf(KeyRange keys) {
+        return keys.startAfter().isPresent() ? Optional.empty() : GraphKeys.startingAt(keys.from());
     }
 
     /**
-     * Deletes the graph. Its name is free at once, and its id is never used again. {@link #purge}
-     * removes the rows.
+     * An erasure in a graph.
+     *
+     * @param id unique in the graph, and chosen by the caller
      */
-    public void delete(Transaction tx, GraphId id) {
-        CatalogEntry entry = entry(tx, id);
-        count(tx, entry.tenant(), entry.actor(), -1);
-        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
-        tx.put(graphKey(id), encode(entry, Optional.of(tx.stamp())));
-        // every write reads the row of its branch, so no write can follow the deletion
-        tx.deleteRange(GraphKeys.branches(id));
-        tx.unprotect(GraphKeys.all(id));
+    public Erasure erasure(GraphId graph, String id) {
+        return new Erasure(new GraphContext(graph, store, environment, schemas, loads), id);
     }
 
-    /** {@link #delete(Transaction, GraphId)} in a separate transaction, then {@link #purge}. */
-    public void delete(GraphId id) {
-        store.transact(tx -> {
-            delete(tx, id);
-            return id;
-        });
-        purge(id);
-    }
-
-    /** Removes the rows of a deleted graph. Can be repeated. */
-    public void purge(GraphId id) {
-        try (var now = store.snapshot()) {
-            boolean deleted =
-                    now.get(graphKey(id)).filter(entry -> !entry.tuple().isNull(4)).isPresent();
-            if (!deleted) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE, "The graph %s is not deleted".formatted(id));
-            }
-        }
-        RangeCleaner.all(store, GraphKeys.all(id));
-        store.transact(tx -> {
-            Store.Scope.find(tx, GraphKeys.all(id)).ifPresent(scope -> scope.remove(tx));
-            return id;
-        });
-    }
-
-    private static Key graphKey(GraphId id) {
+    static Key graphKey(GraphId id) {
         return Key.of(GraphKeys.GRAPH, GraphKeys.graph(id));
     }
 
-    private static Tuple encode(CatalogEntry entry, Optional<CommitTimestamp> deleted) {
+    static Tuple encode(CatalogEntry entry, Optional<CommitTimestamp> deleted) {
         return Tuple.of(
                 entry.tenant(), entry.name(), entry.actor(), entry.created(), deleted.orElse(null));
     }
 
-    private static CatalogEntry decode(GraphId id, Tuple row) {
+    static CatalogEntry decode(GraphId id, Tuple row) {
         return new CatalogEntry(id, row.string(0), row.string(1), row.stamp(3), row.string(2));
     }
 

@@ -30,6 +30,7 @@
  * 'graphs' tenant                            counter: the tenant's graphs
  * 'graphs' tenant actor                      counter: those that the actor has created
  * 'graph' graph                              tenant, name, actor, created, deleted or null
+ * 'deleted' tenant graph                     when a graph was deleted that can be undeleted
  * graph 'v' version                          schema, as {@code Schemas.encode}
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
@@ -39,6 +40,11 @@
  * graph 'bc'                                 number of the next branch
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
+ * graph 'bh' name                            the row of a branch while its graph is deleted
+ * graph 'ee'                                 counter: the epoch, which grows when old commits change
+ * graph 'ef'                                 fencing token of erasures
+ * graph 'es' erasure                         what an erasure removes, until it ends
+ * graph 'er' erasure kind                    counter: the versions that it has removed
  * graph 'g' name                             a tag: the row of a branch, then commit and message
  * graph 'gc', graph 'gc' actor               number of tags
  * graph 't'                                  home of idempotency keys
@@ -52,6 +58,7 @@
  * graph branch 'p' 0                         progress of the backfill for the pending schema
  * graph branch 'q'                           counter: the millisecond until which that backfill waits
  * graph branch 'c' type                      counter: nodes or edges more than below
+ * graph branch 'z' type stamp commit         erased rows in the versions of 'c' from commit to stamp
  * graph branch 'h'                           stamp of the newest commit
  * graph branch 'l' stamp                     actor, message, merge parent or null, schema version,
  *                                            counts, changed keys or null

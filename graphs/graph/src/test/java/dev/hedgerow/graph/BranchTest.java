@@ -174,7 +174,7 @@ class BranchTest {
             assertThat(test.graphs.list("default", Optional.of("folk"), 10)).isEmpty();
 
             test.commit(test.person("ann"));
-            test.graphs.delete(test.graph.id());
+            new DeletedGraphs(test.store, test.graphs).delete(test.graph.id());
             fails(Failure.GRAPH_NOT_FOUND, () -> test.graphs.open(test.graph.id()));
             assertThat(test.graphs.create(create).id()).isNotEqualTo(test.graph.id());
         }

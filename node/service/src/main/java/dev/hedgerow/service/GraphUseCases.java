@@ -20,7 +20,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
-import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Releases;
@@ -29,13 +28,14 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.GraphQuota;
 import dev.hedgerow.service.access.IdempotentExecutor;
-import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.retention.Copies;
+import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Transaction.RowCounter;
 import java.io.InputStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,21 +53,21 @@ public final class GraphUseCases {
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
-    private final RemoveGraph removeGraph;
-    private final Quotas quotas;
+    private final GraphDeletion deletion;
+    private final GraphQuota quota;
     private final RankedGraphs ranking;
 
     GraphUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            RemoveGraph removeGraph,
+            GraphDeletion deletion,
             Quotas quotas) {
-        this.quotas = quotas;
+        this.quota = new GraphQuota(serviceDependencies.graphs(), quotas);
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
-        this.removeGraph = removeGraph;
+        this.deletion = deletion;
         this.ranking =
                 new RankedGraphs(
                         serviceDependencies.graphs(),
@@ -98,6 +98,7 @@ public final class GraphUseCases {
     public Summary create(
             Principal principal, String name, String schema, String source, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+
         var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
         return summary(
                 create(
@@ -113,6 +114,7 @@ public final class GraphUseCases {
             Optional<String> key,
             String act,
             Function<Transaction, GraphId> register) {
+        authorizer.checkStorage(principal);
         var owner = new Owner(principal.tenant(), principal.actor());
         var result =
                 idempotentExecutor.execute(
@@ -120,7 +122,7 @@ public final class GraphUseCases {
                         key,
                         act,
                         tx -> {
-                            checkQuota(tx, principal);
+                            quota.check(tx, principal.tenant(), principal.actor());
                             GraphId id = register.apply(tx);
                             var _ =
                                     serviceDependencies
@@ -143,6 +145,7 @@ public final class GraphUseCases {
             String name,
             Optional<String> key,
             String act,
+            Optional<GraphId> forked,
             Supplier<Graphs.Staged> stage) {
         Graphs graphs = serviceDependencies.graphs();
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
@@ -152,8 +155,9 @@ public final class GraphUseCases {
         serviceDependencies
                 .store()
                 .transact(tx -> {
+                    authorizer.checkStorage(principal);
                     graphs.requireFree(tx, principal.tenant(), name);
-                    checkQuota(tx, principal);
+                    quota.check(tx, principal.tenant(), principal.actor());
                     return name;
                 });
         try (Graphs.Staged staged = serviceDependencies.charged(principal, stage)) {
@@ -161,7 +165,13 @@ public final class GraphUseCases {
                     principal,
                     key,
                     act,
-                    tx -> graphs.publish(tx, staged, principal.tenant(), name, principal.actor()));
+                    tx -> {
+                        GraphId id =
+                                graphs.publish(
+                                        tx, staged, principal.tenant(), name, principal.actor());
+                        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
+                        return id;
+                    });
         }
     }
 
@@ -183,6 +193,7 @@ public final class GraphUseCases {
                         fork.name(),
                         fork.key(),
                         "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()),
+                        Optional.of(source.id()),
                         () ->
                                 serviceDependencies
                                         .queries()
@@ -205,6 +216,7 @@ public final class GraphUseCases {
     /** Authorizes a dump. The result writes it to a consumer of lines. */
     public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
+        Copies.recordDump(serviceDependencies.store(), open.id(), principal.actor());
         return lines -> serviceDependencies.graphs().dump(open, attachments(), lines);
     }
 
@@ -221,6 +233,7 @@ public final class GraphUseCases {
                         name,
                         key,
                         "load dump " + name,
+                        Optional.empty(),
                         () -> serviceDependencies.graphs().stageDump(dump, attachments())));
     }
 
@@ -234,30 +247,6 @@ public final class GraphUseCases {
         for (PlacementState next : List.of(PlacementState.CREATING, PlacementState.ACTIVE)) {
             var _ = serviceDependencies.fleet().advance(tx, graph, next);
         }
-    }
-
-    private void checkQuota(Transaction tx, Principal principal) {
-        checkQuota(
-                tx,
-                serviceDependencies.graphs().counter(principal.tenant()),
-                quotas.tenant().graphs(),
-                "The tenant %s has %%d graphs, which is its limit (tenant-graphs): delete some first"
-                        .formatted(principal.tenant()));
-        checkQuota(
-                tx,
-                serviceDependencies.graphs().counter(principal.tenant(), principal.actor()),
-                quotas.token().graphs(),
-                "%s has created %%d graphs, which is the limit (token-graphs): delete some first"
-                        .formatted(principal.actor()));
-    }
-
-    /** The commit checks the limit again, so that concurrent requests cannot exceed it. */
-    private static void checkQuota(Transaction tx, RowCounter graphs, int limit, String message) {
-        long count = graphs.read(tx.snapshot());
-        if (count >= limit) {
-            throw HedgerowException.of(Failure.LIMIT_EXCEEDED, message.formatted(count));
-        }
-        graphs.add(tx, 0, limit);
     }
 
     /**
@@ -399,18 +388,43 @@ public final class GraphUseCases {
     }
 
     /**
-     * Deletes a graph. It disappears at once, its operations are cancelled, and a new operation
-     * removes its files.
+     * Deletes a graph. It disappears at once, and its operations are cancelled. It can be undeleted
+     * for seven days. The new operation frees its memory.
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
-        authorizer.check(principal, AccessLevel.ADMINISTER, "delete a graph");
-        IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "delete graph " + graph,
-                        tx -> delete(tx, principal, graph).value());
-        return new OperationId(idempotentResult.text());
+        String what = "delete a graph";
+        authorizer.check(principal, AccessLevel.ADMINISTER, what);
+        Function<Transaction, String> delete =
+                tx ->
+                        deletion.delete(
+                                        tx,
+                                        authorizer.graph(
+                                                tx, principal, AccessLevel.ADMINISTER, what, graph),
+                                        principal)
+                                .value();
+        return new OperationId(
+                idempotentExecutor.execute(principal, key, "delete graph " + graph, delete).text());
+    }
+
+    /**
+     * Brings a deleted graph back, with its id, history, releases and reviews. Tokens for it work
+     * again. Cancelled operations stay cancelled.
+     *
+     * @param graph its id, or its name if no other deleted graph had it
+     * @param name another name, for example because its own is taken
+     */
+    public Summary undelete(
+            Principal principal, String graph, Optional<String> name, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
+        Function<Transaction, String> undelete =
+                tx -> {
+                    CatalogEntry entry = deletion.require(tx.snapshot(), principal, graph);
+                    quota.check(tx, entry.tenant(), entry.actor());
+                    deletion.undelete(tx, entry, name.orElse(entry.name()));
+                    return entry.id().value();
+                };
+        String act = "undelete graph %s\n%s".formatted(graph, name);
+        return show(principal, idempotentExecutor.execute(principal, key, act, undelete).text());
     }
 
     /**
@@ -428,29 +442,9 @@ public final class GraphUseCases {
                         tx -> {
                             Graph graph = serviceDependencies.graphs().open(id);
                             return graph.head(Branch.MAIN).equals(created.head())
-                                    ? delete(tx, principal, graph.entry()).value()
+                                    ? deletion.discard(tx, graph.entry(), principal).value()
                                     : "";
                         });
-    }
-
-    private OperationId delete(Transaction tx, Principal principal, String graph) {
-        return delete(
-                tx,
-                principal,
-                authorizer.graph(tx, principal, AccessLevel.ADMINISTER, "delete a graph", graph));
-    }
-
-    private OperationId delete(Transaction tx, Principal principal, CatalogEntry entry) {
-        GraphId id = entry.id();
-        serviceDependencies.graphs().delete(tx, id);
-        var _ = serviceDependencies.fleet().deallocate(tx, id);
-        var target = Target.exclusive("graph", id.value());
-        var _ = serviceDependencies.operations().cancelAll(tx, target, principal.actor());
-        var origin = Origin.of(principal.actor(), principal.tenant());
-        return serviceDependencies
-                .operations()
-                .enqueue(
-                        tx, removeGraph, new RemoveGraph.Request(id.value(), entry.name()), origin);
     }
 
     /**

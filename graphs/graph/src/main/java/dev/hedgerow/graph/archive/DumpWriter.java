@@ -3,6 +3,7 @@ package dev.hedgerow.graph.archive;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graphs.Attachment;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -78,6 +79,12 @@ public final class DumpWriter {
             // garbage collection has continued, up to the horizon that the graph has now
             try (var later = store.snapshot()) {
                 Store.Scope scope = scope(later, context);
+                if (ErasedRows.edits(later, context.id()) != ErasedRows.edits(now, context.id())) {
+                    throw HedgerowException.of(
+                            Failure.LOCKED,
+                            "An erasure has changed the history of '%s' during its dump: repeat the dump"
+                                    .formatted(name));
+                }
                 out.add(
                         Tuple.of(
                                 SCOPE,

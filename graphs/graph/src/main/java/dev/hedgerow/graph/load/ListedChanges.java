@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;

@@ -2,7 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.LoadPreview;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -46,7 +46,7 @@ public final class Restoration {
     }
 
     /** The changes that the restore would make now. */
-    public LoadPreview preview(RestoreRequest request) {
+    public LoadRequest.Preview preview(RestoreRequest request) {
         MergeRequest merge = merge(request);
         try (var earlier = new EarlierState(graphContext, request.at())) {
             return smallOrLarge(
@@ -66,7 +66,7 @@ public final class Restoration {
                                     new WriteOutcome.Rejected(violations, violations.size())
                                             .orThrow();
                         }
-                        return new LoadPreview(
+                        return new LoadRequest.Preview(
                                 preview.into(),
                                 preview.counts(),
                                 preview.changes(),
@@ -188,7 +188,7 @@ public final class Restoration {
             return commit;
         }
 
-        LoadPreview preview() {
+        LoadRequest.Preview preview() {
             var _ = checked();
             if (!violations.isEmpty()) {
                 var _ = violations.rejected().orThrow();
@@ -203,7 +203,7 @@ public final class Restoration {
                     }
                 }
             }
-            return new LoadPreview(ours.head(), tally.counts(), changes, schema.steps());
+            return new LoadRequest.Preview(ours.head(), tally.counts(), changes, schema.steps());
         }
 
         Counts write(MergeRequest request) {

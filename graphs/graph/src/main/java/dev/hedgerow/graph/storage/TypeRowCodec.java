@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,33 @@ public final class TypeRowCodec {
                 ByteBuffer.allocate(row.length + version.length).put(row).put(version).array();
         rewritten[0] = REWRITTEN;
         return rewritten;
+    }
+
+    /** The stored elements of a row by number of the property, whatever its schema version. */
+    public static Map<Integer, @Nullable Object> elements(byte[] row) {
+        Tuple stored = Tuple.decode(row, 1);
+        var elements = new LinkedHashMap<Integer, @Nullable Object>();
+        for (int i = 0; i < stored.size(); i += 2) {
+            elements.put(Math.toIntExact(stored.number(i)), stored.get(i + 1));
+        }
+        return elements;
+    }
+
+    /** A stored row without some properties; empty if it has a value for none of them. */
+    public static Optional<byte[]> without(byte[] row, Set<Integer> properties) {
+        Map<Integer, @Nullable Object> elements = elements(row);
+        if (properties.stream().allMatch(number -> elements.get(number) == null)) {
+            return Optional.empty();
+        }
+        var kept = new ArrayList<@Nullable Object>();
+        // a null stays, because a missing number would get the property's filler
+        elements.forEach((number, element) -> {
+            kept.add(number);
+            kept.add(properties.contains(number) ? null : element);
+        });
+        byte[] next = stored(Tuple.ofAll(kept));
+        next[0] = row[0];
+        return Optional.of(next);
     }
 
     /** The commit that wrote a row. */

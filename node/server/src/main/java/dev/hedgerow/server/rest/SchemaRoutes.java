@@ -5,6 +5,7 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.Schema.ChangeGraphs;
 import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
@@ -59,17 +60,19 @@ final class SchemaRoutes {
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),
                 body.ifVersion(),
+                body.allowDataLoss().orElse(false),
                 call.key());
     }
 
     private Reply plan(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
+        var requested = wanted(call);
         var plannedMigration =
                 restContext
                         .useCases()
                         .schemas()
-                        .plan(principal, RestContext.graph(call), wanted(call));
-        return Reply.ok(plan(plannedMigration, Optional.empty()));
+                        .plan(principal, RestContext.graph(call), requested);
+        return Reply.ok(plan(plannedMigration, requested.allowDataLoss(), Optional.empty()));
     }
 
     private Reply apply(Call call) {
@@ -87,7 +90,8 @@ final class SchemaRoutes {
                         .map(id -> restContext.useCases().operations().show(principal, id))
                         .map(OperationViews::seen);
         return Reply.json(
-                operation.isPresent() ? 202 : 200, plan(startedMigration.planned(), operation));
+                operation.isPresent() ? 202 : 200,
+                plan(startedMigration.planned(), false, operation));
     }
 
     /** Plans a page of graphs, so that a request is short whatever their number. */
@@ -135,7 +139,9 @@ final class SchemaRoutes {
     }
 
     private static Schema.Plan plan(
-            SchemaUseCases.PlannedMigration plannedMigration, Optional<Operation> operation) {
+            SchemaUseCases.PlannedMigration plannedMigration,
+            boolean erases,
+            Optional<Operation> operation) {
         return new Schema.Plan(
                 plannedMigration.graph(),
                 plannedMigration.branch(),
@@ -146,7 +152,11 @@ final class SchemaRoutes {
                         .map(each ->
                                 new Schema.Step(
                                         each.step().toString(),
-                                        each.step().category().toString(),
+                                        erases
+                                                        && each.step().category()
+                                                                == SchemaStep.Category.SOFT_DROP
+                                                ? "hard drop"
+                                                : each.step().category().toString(),
                                         each.rows(),
                                         each.obstacles(),
                                         each.complete()))

@@ -7,15 +7,19 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operation that migrates a branch to another schema. It checks and converts the stored rows if
@@ -26,10 +30,15 @@ import java.util.Optional;
 public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final Graphs graphs;
     private final UnfinishedChange unfinished;
+    private final Erase erase;
     private final Failpoints<ApplyStep> failpoints;
 
     public ApplySchema(
-            Graphs graphs, UnfinishedChange unfinished, Failpoints<ApplyStep> failpoints) {
+            Graphs graphs,
+            UnfinishedChange unfinished,
+            Erase erase,
+            Failpoints<ApplyStep> failpoints) {
+        this.erase = erase;
         this.graphs = graphs;
         this.unfinished = unfinished;
         this.failpoints = failpoints;
@@ -41,12 +50,22 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * @param ifVersion the version that the branch must follow; 0 for any
      * @param planned the steps that were not additive when it was requested. Another change can
      *     come first, and this one must not undo that unasked.
+     * @param allowDataLoss whether what it drops is erased from all history
      */
     public record Request(
-            String graph, String branch, String schema, int ifVersion, List<String> planned) {}
+            String graph, String branch, String schema, int ifVersion, List<String> planned, boolean allowDataLoss) {}
 
-    /** The result, for messages. */
-    record AppliedSchema(String branch, int version, List<String> steps, long rowsIndexed) {}
+    /**
+     * The result, for messages.
+     *
+     * @param erasure the operation that erases the dropped values
+     */
+    record AppliedSchema(
+            String branch,
+            int version,
+            List<String> steps,
+            long rowsIndexed,
+            @Nullable String erasure) {}
 
     @Override
     public String kind() {
@@ -100,7 +119,12 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         steps.run("clear", () -> graph.dropIndexEntries(request.branch(), changed.dropped()));
         failpoints.reached(ApplyStep.CLEARED);
         steps.output(
-                new AppliedSchema(request.branch(), changed.version(), changed.steps(), indexed));
+                new AppliedSchema(
+                        request.branch(),
+                        changed.version(),
+                        changed.steps(),
+                        indexed,
+                        erase.after(steps.id()).map(OperationId::value).orElse(null)));
     }
 
     /** Frees the writers from a pending schema, unless the operation will continue with it. */
@@ -132,13 +156,32 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 tx -> {
                     refuseUnplanned(graph, request, requested);
                     SchemaMigrationResult changed =
-                            graph.changeSchema(tx, request.branch(), requested, ifVersion, actor);
+                            request.allowDataLoss()
+                                    ? dropHard(tx, graph, request, steps)
+                                    : graph.changeSchema(
+                                            tx, request.branch(), requested, ifVersion, actor);
                     return unfinished
                             .find(tx, this, request.graph(), request.branch(), changed.before())
                             .map(earlier -> together(earlier, changed))
                             .orElse(changed);
                 });
     }
+
+    private SchemaMigrationResult dropHard(
+            Transaction tx, Graph graph, Request request, Steps steps) {
+        Schema requested = Schemas.parse("schema", request.schema());
+        SchemaMigrationResult.Preview plan = graph.planSchema(request.branch(), requested, 0);
+        erase.afterDrop(
+                tx,
+                graph,
+                request.branch(),
+                plan.steps().stream().map(SchemaMigrationResult.Assessment::step).toList(),
+                steps);
+        // a merge in between would make it another plan
+        int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
+        return graph.changeSchema(
+                tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
+}
 
     /** The steps that read or hide rows. */
     public static List<String> notAdditive(List<SchemaMigrationResult.Assessment> steps) {

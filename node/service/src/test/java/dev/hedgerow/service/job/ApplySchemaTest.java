@@ -106,7 +106,7 @@ class ApplySchemaTest {
                             0,
                             ApplySchema.notAdditive(
                                     graph.planSchema(Branch.MAIN, Schemas.parse("s.pg", schema), 0)
-                                            .steps())),
+                                            .steps()), false),
                     Origin.of("ann", "default"));
         }
 
@@ -116,7 +116,10 @@ class ApplySchemaTest {
 
         private ApplySchema type(Graphs graphs, Failpoints<ApplyStep> failpoints) {
             return new ApplySchema(
-                    graphs, new UnfinishedChange(new Operations(store, environment)), failpoints);
+                    graphs,
+                    new UnfinishedChange(new Operations(store, environment)),
+                    EraseTest.erase(store, graphs, environment),
+                    failpoints);
         }
 
         /** Runs a process until the operation has ended or the process was killed. */

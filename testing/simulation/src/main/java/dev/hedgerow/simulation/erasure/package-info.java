@@ -1,0 +1,5 @@
+/** Erasures and long histories next to a writer, on one node and in a cluster, under faults. */
+@NullMarked
+package dev.hedgerow.simulation.erasure;
+
+import org.jspecify.annotations.NullMarked;
