@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.graph.Difference;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.load.KeyCopy;
