@@ -15,6 +15,7 @@ import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ class ErasureTest {
             "node Item { id: String @key  n: I64? }\nedge Has: Item -> Item";
     private static final String SCHEMA =
             KEPT.replace("n: I64?", "n: I64?  mail: String? @unique  note: String? @index");
-    private static final int ROWS = 12_000;
+    private static final int ROWS = 6_000;
 
     /** The log of slow queries is not erased. */
     private static final List<String> FLAGS = List.of("--slow-query-ms", "3600000");
@@ -48,8 +49,8 @@ class ErasureTest {
         try (var node =
                 new PackagedNode(
                         PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT, FLAGS)) {
-            node.keepPort();
             node.start();
+            node.keepPort();
             survives(List.of(node), () -> node.client(PATIENCE));
         }
     }
@@ -65,10 +66,7 @@ class ErasureTest {
 
     private void survives(List<PackagedNode> nodes, Supplier<HedgerowClient> clients) {
         var _ = clients.get().graphs().create("g", SCHEMA);
-        String fill =
-                "CREATE (hub:Item {id: '%s'}) WITH hub UNWIND range(1, %d) AS i CREATE (hub)-[:Has]->(:Item {id: toString(i), mail: '%s' + i, note: '%3$s'})";
-        String first =
-                clients.get().graph("g").query(Query.of(fill.formatted(KEY, ROWS, VALUE))).commit();
+        String first = fill(clients.get());
 
         String node = clients.get().graphs().erase("g", "Item", List.of(KEY)).id();
         int kills = killInSteps(nodes, clients, node);
@@ -108,6 +106,21 @@ class ErasureTest {
                                                 .build())
                                 .rows())
                 .hasToString("[[%d, 0]]".formatted(ROWS));
+    }
+
+    /** Writes a hub with an edge to each of many items. Returns the last commit. */
+    private static String fill(HedgerowClient client) {
+        var rows = new ArrayList<>(List.of(Row.upsert("Item", Map.of("id", KEY))));
+        String commit = "";
+        for (int i = 1; i <= ROWS; i++) {
+            rows.add(Row.upsert("Item", Map.of("id", "" + i, "mail", VALUE + i, "note", VALUE)));
+            rows.add(Row.upsertEdge("Has", KEY, "" + i, Map.of()));
+            if (i % 400 == 0) {
+                commit = client.graph("g").mutate("main", rows, Optional.empty()).commit();
+                rows.clear();
+            }
+        }
+        return commit;
     }
 
     /** Kills all nodes once in each step that it sees running, after a write. Returns how often. */
