@@ -1,5 +1,11 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.TransactionOptions;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Collections;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
@@ -34,10 +40,11 @@ public final class Committer {
 
     public static final int CONFLICT_KEYS_MAX = 100;
 
-    /** After conflicts for this time, a backfill pauses for a multiple of it. */
+    /** After conflicts for this time, a backfill pauses until the commit, at most for a multiple of it. */
     private static final Duration LONG = Duration.ofMillis(100);
 
-    private static final int PAUSE_FACTOR = 3;
+    private static final int PAUSE_FACTOR = 10;
+private static final int PAUSES_MAX = 3;
 
     private final GraphContext graphContext;
 
@@ -81,45 +88,48 @@ public final class Committer {
     }
 
     public WriteOutcome commit(CommitRequest request, TypedRows typed) {
-        try {
-            return commit(request, typed, true);
-        } catch (Overtaken overtaken) {
-            pauseBackfill(overtaken);
-            return commit(request, typed, false);
-        }
-    }
+        long pause = 0;
+for (int pauses = 0; ; pauses++) {
+try {
+return commit(request, typed, pauses < PAUSES_MAX, pause);
+} catch (Overtaken overtaken) {
+pause = pauseBackfill(overtaken);
+}
+}
+}
 
-    private void pauseBackfill(Overtaken writer) {
-        long until =
-                graphContext
-                        .store()
-                        .time()
-                        .plus(writer.spent.multipliedBy(PAUSE_FACTOR))
-                        .toEpochMilli();
-        graphContext
-                .store()
-                .transact(tx -> {
-                    tx.max(writer.space.migrationPause(), until);
-                    return until;
-                });
-    }
+/** Returns the end of the pause, in milliseconds since 1970. */
+private long pauseBackfill(Overtaken writer) {
+Duration length = Collections.min(List.of(writer.spent.multipliedBy(PAUSE_FACTOR), TransactionOptions.TIMEOUT_MAX));
+long until = graphContext.store().time().plus(length).toEpochMilli();
+return graphContext.store().transact(tx -> {
+tx.max(writer.space.migrationPause(), until);
+return until;
+});
+}
 
-    private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause) {
-        Clock clock = graphContext.environment().clock();
+/** Lets the backfill continue with this commit, unless another writer has asked for more time. */
+private void endPause(Transaction tx, BranchRecord branch, long pause) {
+var key = new BranchKeys(graphContext.id(), branch.number()).migrationPause();
+if (pause != 0 && tx.snapshot().get(key).filter(until -> Transaction.counter(until) == pause).isPresent()) { tx.delete(key); }
+}
+
+private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause, long pause) {
+Clock clock = graphContext.environment().clock();
         long begun = clock.nanos();
-        var attempts = new int[1];
-        Function<Transaction, Result> function =
-                tx -> {
-                    BranchRecord branch =
-                            BranchRecord.read(tx, graphContext.id(), request.branch());
-                    if (attempts[0]++ > 0 && mayPause && branch.pendingVersion() != 0) {
-                        var spent = Duration.ofNanos(clock.nanos() - begun);
-                        if (spent.compareTo(LONG) > 0) {
-                            throw new Overtaken(
-                                    new BranchKeys(graphContext.id(), branch.number()), spent);
-                        }
-                    }
-                    return attempt(tx, branch, request, typed);
+        // the branch of the attempt before, if a backfill can have caused its conflict
+var overtaken = new AtomicReference<@Nullable BranchKeys>();
+Runnable pauseIfLong = () -> {
+BranchKeys space = overtaken.get();
+var spent = Duration.ofNanos(clock.nanos() - begun);
+if (space != null && spent.compareTo(LONG) > 0) { throw new Overtaken(space, spent); }
+};
+Function<Transaction, Result> function = tx -> {
+pauseIfLong.run();
+BranchRecord branch = BranchRecord.read(tx, graphContext.id(), request.branch());
+if (mayPause && branch.pendingVersion() != 0) { overtaken.set(new BranchKeys(graphContext.id(), branch.number())); }
+endPause(tx, branch, pause);
+return attempt(tx, branch, request, typed);
                 };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
@@ -131,8 +141,10 @@ public final class Committer {
                         IdempotencyRecord.committed(bytes, request.digest(), commitTimestamp);
             };
         } catch (WriteRejected writeRejected) {
-            return writeRejected.outcome();
-        }
+            return writeRejected.outcome(); } catch (HedgerowException e) {
+if (e.failure() == Failure.DEADLINE_EXCEEDED || e.failure() == Failure.TRANSACTION_CONFLICT) { pauseIfLong.run(); }
+throw e;
+}
     }
 
     private Result attempt(

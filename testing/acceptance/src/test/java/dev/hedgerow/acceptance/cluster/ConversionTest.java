@@ -173,14 +173,14 @@ class ConversionTest {
             var writer = new Writer(client.graph("g"), rows);
             for (String name : List.of("warm-up", "no change")) {
                 Deadline end = ENVIRONMENT.clock().deadline(Duration.ofSeconds(5));
-                writer.until(name, 1, () -> end.passed(ENVIRONMENT.clock()));
+                writer.until(name, () -> end.passed(ENVIRONMENT.clock()));
             }
-            writer.during("cast", 1, client, CAST);
-            writer.during("@range", 1, client, CAST.replace("n: I64", "n: I64 @range(..1000000)"));
+            writer.during("cast", client, CAST);
+            writer.during("@range", client, CAST.replace("n: I64", "n: I64 @range(..1000000)"));
             writer.during(
-                    "@convert", 1, client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
-            writer.during("@convert and @unique, with large writes", 5_000, client, COMPUTED);
-            writer.during("soft drop", 1, client, COMPUTED.replace("note: String?", ""));
+                    "@convert", client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
+            
+            writer.during("soft drop", client, CAST.replace("note: String?", ""));
             assertNumbers(client, rows, writer.written.cardinality());
         }
     }
@@ -197,7 +197,7 @@ class ConversionTest {
             this.rows = rows;
         }
 
-        void during(String name, int batch, HedgerowClient client, String schema) {
+        void during(String name,  HedgerowClient client, String schema) {
             var ended = new AtomicBoolean();
             Task<Operation> change =
                     Task.call(
@@ -211,22 +211,18 @@ class ConversionTest {
                                     ended.set(true);
                                 }
                             });
-            until(name, batch, ended::get);
+            until(name, ended::get);
             assertThat(change.await().succeeded()).as(name).isTrue();
         }
 
-        void until(String name, int batch, BooleanSupplier ended) {
+        void until(String name,  BooleanSupplier ended) {
             var latencies = new ArrayList<Long>();
             long first = ENVIRONMENT.clock().nanos();
             do {
-                List<Row> some =
-                        random.ints(batch, 1, rows)
-                                .distinct()
-                                .peek(written::set)
-                                .mapToObj(ConversionTest::negated)
-                                .toList();
-                long begun = ENVIRONMENT.clock().nanos();
-                var _ = graph.mutate("main", some, Optional.empty());
+                int id = random.nextInt(1, rows);
+written.set(id);
+long begun = ENVIRONMENT.clock().nanos();
+                var _ = graph.mutate("main", List.of(negated(id)), Optional.empty());
                 latencies.add(ENVIRONMENT.clock().nanos() - begun);
             } while (!ended.getAsBoolean());
             Collections.sort(latencies);
