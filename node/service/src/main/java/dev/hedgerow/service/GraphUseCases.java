@@ -393,7 +393,7 @@ public final class GraphUseCases {
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         String what = "delete a graph";
-        authorizer.check(principal, AccessLevel.ADMINISTER, what);
+        authorizer.checkErasure(principal, what);
         Function<Transaction, String> delete =
                 tx ->
                         deletion.delete(

@@ -287,6 +287,9 @@ public final class SchemaUseCases {
         Graph open = authorizer.change(principal, "change the schema", graph, requested.branch());
         if (requested.allowDataLoss()) {
             authorizer.checkErasure(principal, "erase dropped values");
+        } else if (!principal.right().includes(AccessLevel.ADMINISTER)) {
+            // conversions and indexes write rows; an administrator can make room with a change
+            authorizer.checkStorage(principal);
         }
         String act =
                 "%s %s@%s\n%s"

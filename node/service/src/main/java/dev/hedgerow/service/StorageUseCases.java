@@ -108,6 +108,7 @@ public final class StorageUseCases {
             Principal principal, String graph, Optional<Duration> retention, Optional<String> key) {
         Graph open =
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
+        authorizer.checkErasure(principal, "change a retention");
         var _ =
                 idempotentExecutor.execute(
                         principal,
@@ -201,6 +202,7 @@ public final class StorageUseCases {
      * @param graph a name means a deleted graph only if no graph has it now
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
+        authorizer.checkErasure(principal, "purge a graph");
         return start(
                 principal,
                 "purge a graph",

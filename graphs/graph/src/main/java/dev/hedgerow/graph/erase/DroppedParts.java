@@ -7,17 +7,17 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -46,8 +46,7 @@ final class DroppedParts {
                 types.addAll(history.numbers(drop.type().number()));
             } else if (step instanceof SchemaStep.DropProperty drop) {
                 names.add(drop.type().name() + "." + drop.property().name());
-                history.numbers(drop.type().number())
-                        .forEach(type -> properties.addAll(forms(type, drop)));
+                properties.addAll(forms(drop));
             }
         }
         // edges of any time have the keys of their ends
@@ -75,43 +74,73 @@ final class DroppedParts {
     }
 
     /**
-     * The numbers that a property has had in a type: before and after conversions, and before an
-     * earlier drop. Under another type number, any of its names identifies it.
+     * The numbers that a property has had: before and after conversions and changes of the key, and
+     * before an earlier drop. A property that had its name and was renamed is another one.
      */
-    private List<PropertyRef> forms(int type, SchemaStep.DropProperty drop) {
-        var lastNames = new TreeMap<Integer, String>();
-        var replaced = new HashMap<Integer, Integer>();
-        for (EntityType version : history.of(type)) {
-            version.properties().forEach(each -> lastNames.put(each.number(), each.name()));
-            version.shape()
-                    .conversions()
-                    .forEach((number, conversion) -> replaced.put(number, conversion.replaces()));
-        }
-        var numbers = new TreeSet<Integer>();
-        Set<String> names = new HashSet<>(List.of(drop.property().name()));
-        if (type == drop.type().number()) {
-            numbers.add(drop.property().number());
-        } else {
-            for (PropertyRef own : forms(drop.type().number(), drop)) {
-                history.of(own.type()).stream()
-                        .flatMap(version -> version.shape().find(own.number()).stream())
-                        .forEach(each -> names.add(each.name()));
-            }
-        }
-        lastNames.forEach((number, name) -> {
-            if (names.contains(name)) {
-                numbers.add(number);
-            }
-        });
-        for (int known = 0; known < numbers.size(); ) {
-            known = numbers.size();
-            replaced.forEach((number, earlier) -> {
-                if (earlier != 0 && (numbers.contains(number) || numbers.contains(earlier))) {
-                    numbers.addAll(List.of(number, earlier));
+    private Set<PropertyRef> forms(SchemaStep.DropProperty drop) {
+        List<Integer> types = history.numbers(drop.type().number());
+        List<EntityType> versions =
+                history.versions().stream()
+                        .flatMap(schema ->
+                                types.stream().flatMap(type -> schema.find(type).stream()))
+                        .toList();
+        Set<List<PropertyRef>> links = links(versions);
+        Set<PropertyRef> own =
+                TypeHistory.connected(
+                        new PropertyRef(drop.type().number(), drop.property().number()), links);
+        var forms = new LinkedHashSet<>(own);
+        var seen = new HashSet<>(own);
+        // newest first, so a lineage is met under its last name
+        for (EntityType type : versions.reversed()) {
+            for (Property property : type.properties()) {
+                var ref = new PropertyRef(type.number(), property.number());
+                if (!seen.contains(ref)) {
+                    Set<PropertyRef> other = TypeHistory.connected(ref, links);
+                    seen.addAll(other);
+                    if (property.name().equals(drop.property().name())
+                            && versions.stream()
+                                    .noneMatch(each -> hasAny(each, own) && hasAny(each, other))) {
+                        forms.addAll(other);
+                    }
                 }
-            });
+            }
         }
-        return numbers.stream().map(number -> new PropertyRef(type, number)).toList();
+        forms.removeIf(form -> versions.stream().noneMatch(each -> hasAny(each, Set.of(form))));
+        return forms;
+    }
+
+    /** The pairs of properties of which one has got the values of the other. */
+    private Set<List<PropertyRef>> links(List<EntityType> versions) {
+        var links = new LinkedHashSet<List<PropertyRef>>();
+        for (EntityType type : versions) {
+            type.shape()
+                    .conversions()
+                    .forEach((number, conversion) -> {
+                        if (number != RowDefinition.ROWS && conversion.replaces() != 0) {
+                            links.add(
+                                    List.of(
+                                            new PropertyRef(type.number(), number),
+                                            new PropertyRef(type.number(), conversion.replaces())));
+                        }
+                    });
+        }
+        for (TypeHistory.Copy copy : history.copies()) {
+            // a copy keeps the numbers; later ones are given in each type independently
+            for (int number = 1; number < copy.before().shape().next().property(); number++) {
+                links.add(
+                        List.of(
+                                new PropertyRef(copy.before().number(), number),
+                                new PropertyRef(copy.after().number(), number)));
+            }
+        }
+        return links;
+    }
+
+    private static boolean hasAny(EntityType type, Set<PropertyRef> properties) {
+        return properties.stream()
+                .anyMatch(each ->
+                        each.type() == type.number()
+                                && type.shape().find(each.number()).isPresent());
     }
 
     /**

@@ -189,6 +189,12 @@ public final class Eraser {
     }
 
     private boolean deleteAtHeads(Subject subject, String actor) {
+        // a branch that forbids the deletion is found before another one has lost the node
+        for (NodeRef node : subject.nodes()) {
+            for (String name : graph.store().transact(this::branchNames)) {
+                var _ = graph.store().transact(tx -> deletion(tx, name, node).isPresent());
+            }
+        }
         boolean hasDeleted = false;
         for (NodeRef node : subject.nodes()) {
             for (String name : graph.store().transact(this::branchNames)) {
@@ -204,17 +210,31 @@ public final class Eraser {
     /** Commits the deletion of the node, or of a part of its edges. False if there is none. */
     private boolean delete(
             Transaction tx, String name, NodeRef node, String message, String actor) {
+        Optional<ChangeSetCommit> deletion = deletion(tx, name, node);
+        if (deletion.isPresent()) {
+            int version = BranchRecord.read(tx, graph.id(), name).schemaVersion();
+            var _ =
+                    deletion.orElseThrow()
+                            .write(
+                                    new CommitCodec.Head(actor, message, Optional.empty(), version),
+                                    false);
+        }
+        return deletion.isPresent();
+    }
+
+    /** Checked against the schema of the branch, and not yet written. */
+    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, NodeRef node) {
         BranchRecord branch = BranchRecord.find(tx, graph.id(), name).orElse(null);
         if (branch == null
                 || graph.rows(branch.schemaVersion()).schema().find(node.type()).isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         RowMapper rows = graph.rows(branch);
         BranchOverlay layers = BranchOverlay.of(graph.id(), branch, tx);
         var changes = new ChangeSet(rows.schema());
         var reader = new ChangeSetReader(layers, changes, rows);
         if (!reader.exists(node)) {
-            return false;
+            return Optional.empty();
         }
         Set<EdgeRef> edges = reader.edgesOf(node);
         edges.stream().limit(EDGES_MAX).forEach(edge -> changes.set(reader.take(edge, name), null));
@@ -231,12 +251,7 @@ public final class Eraser {
                             .formatted(name, violations.first().getFirst()),
                     violations.first());
         }
-        var _ =
-                commit.write(
-                        new CommitCodec.Head(
-                                actor, message, Optional.empty(), branch.schemaVersion()),
-                        false);
-        return true;
+        return Optional.of(commit);
     }
 
     /**

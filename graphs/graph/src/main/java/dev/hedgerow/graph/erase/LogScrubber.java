@@ -25,7 +25,7 @@ import java.util.function.Function;
  * default the statement with its literals.
  */
 final class LogScrubber {
-    private static final String ERASED = "[erased]";
+    static final String ERASED = "[erased]";
 
     private static final String ENTRIES = "log entries";
 

@@ -1,36 +1,44 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.erase.TypeHistory.Copy;
+import dev.hedgerow.graph.load.KeyCopy;
+import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a node in the schema versions of its type. A change of the key copies the rows to a type
- * with another number. Two rows are the same node if they had the same values, around that change,
- * in the key properties of either type.
+ * with another number, so this repeats the computation of the copy. An erasure cannot be undone: a
+ * node that may be another one stays, and the report says so.
  */
 final class NodeIdentity {
     private final GraphContext graph;
@@ -61,22 +69,30 @@ final class NodeIdentity {
 
     /** The subject with the keys that its node has had in other types. */
     Subject complete(Subject subject, long branches, CommitTimestamp upTo) {
+        NodeRef first = subject.nodes().getFirst();
         var nodes = new LinkedHashSet<>(subject.nodes());
-        List<Integer> types = schemas.numbers(subject.nodes().getFirst().type());
-        int start = types.indexOf(subject.nodes().getFirst().type());
-        var search = new Search(branches, upTo);
-        for (int i = start; i > 0; i--) {
-            nodes.addAll(search.linked(nodes, types.get(i), types.get(i - 1)));
-        }
-        for (int i = start; i + 1 < types.size(); i++) {
-            nodes.addAll(search.linked(nodes, types.get(i), types.get(i + 1)));
+        nodes.addAll(namesakes(first));
+        // the copies form trees, and none is followed back to where the search came from
+        var unvisited = new ArrayList<>(schemas.copies());
+        for (int known = 0; known < nodes.size(); ) {
+            known = nodes.size();
+            for (Copy copy : List.copyOf(unvisited)) {
+                List<NodeRef> earlier = ofType(nodes, copy.before());
+                List<NodeRef> later = ofType(nodes, copy.after());
+                if (!earlier.isEmpty() || !later.isEmpty()) {
+                    var search = new Search(copy, branches, upTo);
+                    nodes.addAll(
+                            later.isEmpty() ? search.copiesOf(earlier) : search.originsOf(later));
+                    unvisited.remove(copy);
+                }
+            }
         }
         List<String> notes =
-                types.stream()
-                        .filter(type -> nodes.stream().noneMatch(node -> node.type() == type))
+                schemas.numbers(first.type()).stream()
                         .map(type -> schemas.of(type).getLast())
+                        .filter(type -> ofType(nodes, type).isEmpty())
                         .map(type ->
-                                "Some commits have %s with the key %s, and no node there has matching values. It stays if the change of the key has computed other ones."
+                                "Some commits have %s with the key %s, and no node there is known to be this one, so all of them stay."
                                         .formatted(
                                                 type.name(),
                                                 type.key().isEmpty()
@@ -88,98 +104,162 @@ final class NodeIdentity {
         return new Subject(subject.description(), List.copyOf(nodes), List.of(), List.of(), notes);
     }
 
-    /** Reads the rows of all branches. */
+    private static List<NodeRef> ofType(Set<NodeRef> nodes, EntityType type) {
+        return nodes.stream().filter(node -> node.type() == type.number()).toList();
+    }
+
+    /** The nodes with the same key in types that were dropped under the same name. */
+    private List<NodeRef> namesakes(NodeRef node) {
+        List<Object> key = newest(node.type()).key(node).key();
+        var nodes = new ArrayList<NodeRef>();
+        for (int type : schemas.namesakes(node.type())) {
+            EntityType other = schemas.of(type).getLast();
+            if (other.key().isEmpty()) {
+                nodes.add(new NodeRef(type, node.key()));
+            } else if (newest(type).of(other).check().key(key, other.name())
+                    instanceof RowCheck.Key(List<Object> values)) {
+                nodes.add(new NodeRef(type, EntityKeyCodec.encode(other.key(), values)));
+            }
+        }
+        return nodes;
+    }
+
+    private RowMapper newest(int type) {
+        return graph.rows(
+                schemas.versions().reversed().stream()
+                        .filter(schema -> schema.find(type).isPresent())
+                        .findFirst()
+                        .orElseThrow()
+                        .version());
+    }
+
+    /** Follows nodes through one copy, in the rows of all branches. */
     private final class Search {
+        private final Copy copy;
         private final long branches;
         private final CommitTimestamp upTo;
+        private final RowMapper old;
+        private final RowConverter keys;
+        private final RowConverter rows;
 
-        Search(long branches, CommitTimestamp upTo) {
+        /** Whether the old key alone determines the new one. */
+        private final boolean keepsIdentity;
+
+        Search(Copy copy, long branches, CommitTimestamp upTo) {
+            this.copy = copy;
             this.branches = branches;
             this.upTo = upTo;
+            old = graph.rows(copy.version());
+            keys =
+                    new RowConverter(
+                            graph.history(),
+                            copy.version(),
+                            copy.before(),
+                            copy.after(),
+                            copy.after().key());
+            rows = new RowConverter(graph.history(), copy.version(), copy.before(), copy.after());
+            keepsIdentity =
+                    copy.before().properties().stream()
+                            .filter(keys::reads)
+                            .allMatch(copy.before().key()::contains);
         }
 
-        /** The nodes of one type that are the known nodes of another one. */
-        List<NodeRef> linked(Set<NodeRef> known, int from, int to) {
-            var ours = new ArrayList<Map<String, String>>();
-            for (NodeRef node : known) {
-                if (node.type() == from) {
-                    each(
-                            space -> KeyRange.single(space.node(node)),
-                            from < to,
-                            (_, row) -> ours.add(row));
-                }
+        Set<NodeRef> copiesOf(List<NodeRef> earlier) {
+            var copies = new LinkedHashSet<NodeRef>();
+            for (NodeRef node : earlier) {
+                each(
+                        space -> KeyRange.single(space.node(node)),
+                        version ->
+                                copyOf(version)
+                                        .filter(later -> isSame(version, later, false))
+                                        .ifPresent(copies::add));
             }
-            var linked = new ArrayList<NodeRef>();
+            return copies;
+        }
+
+        Set<NodeRef> originsOf(List<NodeRef> later) {
+            var origins = new LinkedHashSet<NodeRef>();
             each(
-                    space -> space.nodes(to),
-                    to < from,
-                    (node, theirs) -> {
-                        if (ours.stream()
-                                .anyMatch(row ->
-                                        haveKey(row, theirs, from) || haveKey(row, theirs, to))) {
-                            linked.add(node);
+                    space -> space.nodes(copy.before().number()),
+                    version -> {
+                        if (copyOf(version)
+                                .filter(later::contains)
+                                .filter(node -> isSame(version, node, true))
+                                .isPresent()) {
+                            origins.add(GraphKeys.node(version.key()));
                         }
                     });
-            return linked;
+            return origins;
         }
 
-        /** Visits one version of each row in each branch: its last or its first one. */
-        private void each(
-                Function<BranchKeys, KeyRange> rows,
-                boolean last,
-                BiConsumer<NodeRef, Map<String, String>> visit) {
+        /** The key that a copy of this version of an old row would have. */
+        private Optional<NodeRef> copyOf(Version version) {
+            Map<Integer, Object> key = keys.convert(values(version));
+            return key.size() < copy.after().key().size()
+                            || key.values().stream().anyMatch(RowConverter.Failed.class::isInstance)
+                    ? Optional.empty()
+                    : Optional.of(
+                            new NodeRef(
+                                    copy.after().number(),
+                                    KeyCopy.newKey(
+                                            old,
+                                            GraphKeys.node(version.key()),
+                                            copy.after(),
+                                            key)));
+        }
+
+        /**
+         * The values of the new key can have belonged to several nodes before it became the key. So
+         * the other values must agree too.
+         *
+         * @param ifAbsent the answer if the new type has never had a node with that key
+         */
+        private boolean isSame(Version version, NodeRef later, boolean ifAbsent) {
+            if (keepsIdentity) {
+                return true;
+            }
+            Map<Integer, Object> converted = rows.convert(values(version));
+            List<Map<Integer, @Nullable Object>> firsts = new ArrayList<>();
             for (long branch = 0; branch < branches; branch++) {
-                Version chosen = null;
-                for (Version version :
-                        graph.store()
-                                .versions()
-                                .scan(rows.apply(new BranchKeys(graph.id(), branch)), upTo)) {
-                    if (chosen != null && !chosen.key().equals(version.key())) {
-                        visit(chosen, visit);
-                        chosen = null;
-                    }
-                    if (version.value().filter(row -> row.length > 0).isPresent()
-                            && (chosen == null || !last)) {
-                        chosen = version;
-                    }
-                }
-                if (chosen != null) {
-                    visit(chosen, visit);
-                }
+                stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(later)))
+                        .reduce((_, older) -> older)
+                        .ifPresent(first ->
+                                firsts.add(TypeRowCodec.elements(first.value().orElseThrow())));
+            }
+            return firsts.isEmpty()
+                    ? ifAbsent
+                    : firsts.stream().anyMatch(first -> agrees(converted, first));
+        }
+
+        private boolean agrees(
+                Map<Integer, Object> converted, Map<Integer, @Nullable Object> stored) {
+            return copy.after().properties().stream()
+                    .allMatch(property -> {
+                        Object ours = converted.get(property.number());
+                        Object theirs = stored.get(property.number());
+                        return ours == null
+                                || theirs == null
+                                || (!(ours instanceof RowConverter.Failed)
+                                        && Tuple.of(TupleConverter.element(ours))
+                                                .equals(Tuple.of(theirs)));
+                    });
+        }
+
+        private Map<Integer, Object> values(Version version) {
+            return old.values(GraphKeys.node(version.key()), version.value().orElseThrow());
+        }
+
+        private void each(Function<BranchKeys, KeyRange> range, Consumer<Version> visit) {
+            for (long branch = 0; branch < branches; branch++) {
+                stored(range.apply(new BranchKeys(graph.id(), branch))).forEach(visit);
             }
         }
 
-        /** Values are compared as text, because a conversion can have changed their type. */
-        private void visit(Version version, BiConsumer<NodeRef, Map<String, String>> visit) {
-            NodeRef node = GraphKeys.node(version.key());
-            Map<Integer, @Nullable Object> elements =
-                    TypeRowCodec.elements(version.value().orElseThrow());
-            var values = new HashMap<String, String>();
-            for (EntityType type : schemas.of(node.type())) {
-                for (Property property : type.properties()) {
-                    Object element = elements.get(property.number());
-                    if (element != null) {
-                        values.put(
-                                property.name(),
-                                Tuple.of(
-                                                element instanceof Long number
-                                                        ? number.toString()
-                                                        : element)
-                                        .toString());
-                    }
-                }
-            }
-            visit.accept(node, values);
-        }
-
-        private boolean haveKey(Map<String, String> one, Map<String, String> other, int type) {
-            List<Property> key = schemas.of(type).getLast().key();
-            return !key.isEmpty()
-                    && key.stream()
-                            .map(Property::name)
-                            .allMatch(name ->
-                                    one.containsKey(name)
-                                            && Objects.equals(one.get(name), other.get(name)));
+        /** The versions that are not deletions; the newest of each key comes first. */
+        private Stream<Version> stored(KeyRange range) {
+            return StreamSupport.stream(
+                            graph.store().versions().scan(range, upTo).spliterator(), false)
+                    .filter(version -> version.value().filter(row -> row.length > 0).isPresent());
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,22 @@ final class ScrubPass {
                             .run(branch != null);
             edits.flush();
         }
+        scrubTags();
+        edits.flush();
         return hasFound;
+    }
+
+    /** The message of a tag is the last element of its row. */
+    private void scrubTags() {
+        for (Version version : versions(GraphKeys.tags(graph.id()))) {
+            Tuple tag = version.value().map(Tuple::decode).orElse(null);
+            if (tag != null && traces.isNamedIn(tag.string(tag.size() - 1))) {
+                var elements = new ArrayList<@Nullable Object>();
+                IntStream.range(0, tag.size() - 1).forEach(i -> elements.add(tag.get(i)));
+                elements.add(LogScrubber.ERASED);
+                rewrite("tag messages", version, Optional.of(Tuple.ofAll(elements).encode()));
+            }
+        }
     }
 
     private Iterable<Version> versions(KeyRange keys) {

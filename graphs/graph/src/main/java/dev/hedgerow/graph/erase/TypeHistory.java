@@ -3,12 +3,17 @@ package dev.hedgerow.graph.erase;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -18,12 +23,25 @@ final class TypeHistory {
     private final List<Schema> versions;
     private final NavigableMap<Integer, List<EntityType>> types = new TreeMap<>();
 
+    private final List<Copy> copies = new ArrayList<>();
+
     TypeHistory(Reader now, GraphContext graph) {
         versions = graph.versions(now);
         for (Schema schema : versions) {
             Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
                     .forEach(type ->
                             types.computeIfAbsent(type.number(), _ -> new ArrayList<>()).add(type));
+        }
+        for (List<EntityType> type : types.values()) {
+            RowDefinition.Conversion rows =
+                    type.getFirst().shape().conversions().get(RowDefinition.ROWS);
+            if (rows != null) {
+                versions.stream()
+                        .filter(schema -> schema.version() == rows.from())
+                        .flatMap(schema -> schema.find(rows.replaces()).stream())
+                        .forEach(before ->
+                                copies.add(new Copy(rows.from(), before, type.getFirst())));
+            }
         }
     }
 
@@ -43,33 +61,70 @@ final class TypeHistory {
     }
 
     /**
-     * The numbers of a type, in ascending order. A change of the key gives a type a new number and
-     * keeps its name. The same is true of a type that was dropped and added again.
+     * A change of the key, which has copied the rows of a type to one with another number.
+     *
+     * @param version of the schema that has {@code before}
+     */
+    record Copy(int version, EntityType before, EntityType after) {}
+
+    List<Copy> copies() {
+        return copies;
+    }
+
+    /**
+     * The numbers of a type, in ascending order: those from changes of its key, and those of types
+     * that were dropped under its name. A name alone proves nothing, because another type can have
+     * taken it after a rename.
      */
     List<Integer> numbers(int type) {
-        var numbers = new TreeSet<>(List.of(type));
-        for (int known = 0; known < numbers.size(); ) {
-            known = numbers.size();
-            for (int other : types.keySet()) {
-                if (numbers.stream()
-                        .anyMatch(each -> follows(each, other) || follows(other, each))) {
-                    numbers.add(other);
-                }
-            }
-        }
+        var numbers = new TreeSet<>(lineage(type));
+        namesakes(type).forEach(other -> numbers.addAll(lineage(other)));
         return List.copyOf(numbers);
     }
 
-    /** Whether a type began with the last name of another one, and no schema has both. */
-    private boolean follows(int later, int earlier) {
-        EntityType first = of(later).getFirst();
-        EntityType last = of(earlier).getLast();
-        return later > earlier
-                && first instanceof NodeType == last instanceof NodeType
-                && (first.name().equals(last.name())
-                        || first.renamedFrom().equals(Optional.of(last.name())))
-                && versions.stream()
-                        .noneMatch(each ->
-                                each.find(later).isPresent() && each.find(earlier).isPresent());
+    /** The last numbers of other types that ended with the same name, and never existed with it. */
+    List<Integer> namesakes(int type) {
+        NavigableSet<Integer> own = lineage(type);
+        EntityType last = of(own.last()).getLast();
+        return types().stream()
+                .filter(other ->
+                        other.name().equals(last.name())
+                                && other instanceof NodeType == last instanceof NodeType)
+                .map(EntityType::number)
+                .filter(other -> {
+                    NavigableSet<Integer> theirs = lineage(other);
+                    return theirs.last().equals(other)
+                            && versions.stream()
+                                    .noneMatch(schema ->
+                                            hasAny(schema, own) && hasAny(schema, theirs));
+                })
+                .toList();
+    }
+
+    private static boolean hasAny(Schema schema, Set<Integer> types) {
+        return types.stream().anyMatch(type -> schema.find(type).isPresent());
+    }
+
+    private NavigableSet<Integer> lineage(int type) {
+        return new TreeSet<>(
+                connected(
+                        type,
+                        copies.stream()
+                                .map(copy -> List.of(copy.before().number(), copy.after().number()))
+                                .toList()));
+    }
+
+    /** The connected component of an element in an undirected graph, which is given as pairs. */
+    static <T> Set<T> connected(T start, Collection<List<T>> links) {
+        var component = new LinkedHashSet<>(List.of(start));
+        for (int known = 0; known < component.size(); ) {
+            known = component.size();
+            for (List<T> link : links) {
+                if (!Collections.disjoint(component, link)) {
+                    component.addAll(link);
+                }
+            }
+        }
+        return component;
     }
 }

@@ -137,7 +137,7 @@ public final class KeyCopy {
     private Ref ref(Copy copy, Ref old, Map<Integer, Object> row) {
         EntityType type = copy.after().type();
         if (!(old instanceof Ref.EdgeRef edge)) {
-            return new Ref.NodeRef(type.number(), key(copy, (Ref.NodeRef) old, row));
+            return new Ref.NodeRef(type.number(), newKey(current, (Ref.NodeRef) old, type, row));
         }
         Tuple own = type.key().isEmpty() ? Tuple.of() : keyOf(type, row);
         if (((EdgeType) type).isMulti() && type.key().isEmpty()) {
@@ -153,14 +153,19 @@ public final class KeyCopy {
                 own);
     }
 
-    /** A node that loses its key gets the text of that key as its id. */
-    private Tuple key(Copy copy, Ref.NodeRef old, Map<Integer, Object> row) {
-        return copy.after().type().key().isEmpty()
+    /**
+     * The key of the copy of a node. One that loses its key gets the text of that key as its id.
+     *
+     * @param row converted, with all properties of the new key
+     */
+    public static Tuple newKey(
+            RowMapper current, Ref.NodeRef old, EntityType after, Map<Integer, Object> row) {
+        return after.key().isEmpty()
                 ? Tuple.of(
                         current.key(old).key().stream()
                                 .map(value -> String.valueOf(Values.toJson(value, false)))
                                 .collect(Collectors.joining(",")))
-                : keyOf(copy.after().type(), row);
+                : keyOf(after, row);
     }
 
     private static Tuple keyOf(EntityType type, Map<Integer, Object> row) {
@@ -177,6 +182,10 @@ public final class KeyCopy {
             return node.key();
         }
         byte[] row = stored.get(space -> space.node(node)).orElseThrow().value();
-        return key(copy, node, copy.converter().convert(current.values(node, row)));
+        return newKey(
+                current,
+                node,
+                copy.after().type(),
+                copy.converter().convert(current.values(node, row)));
     }
 }

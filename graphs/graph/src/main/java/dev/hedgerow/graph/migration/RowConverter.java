@@ -51,8 +51,18 @@ public final class RowConverter {
      * @throws HedgerowException SCHEMA_INVALID for an invalid expression
      */
     public RowConverter(SchemaHistory history, int version, EntityType from, EntityType to) {
+        this(history, version, from, to, to.properties());
+    }
+
+    /** Computes only some properties of the other version. */
+    public RowConverter(
+            SchemaHistory history,
+            int version,
+            EntityType from,
+            EntityType to,
+            List<Property> wanted) {
         var origin = new Origin(history, version, from);
-        to.properties().forEach(each -> sources.put(each.number(), source(origin, to, each)));
+        wanted.forEach(each -> sources.put(each.number(), source(origin, to, each)));
     }
 
     /** The values by number in the other version, without nulls. Some can be {@link Failed}. */

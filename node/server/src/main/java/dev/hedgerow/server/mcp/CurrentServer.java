@@ -139,7 +139,9 @@ final class CurrentServer {
                                             .mimeType(GraphResources.MEDIA_TYPE)
                                             .build())
                             .toList(),
-                    page.next().orElse(null), 0L, McpSchema.CacheScope.PRIVATE);
+                    page.next().orElse(null),
+                    0L,
+                    McpSchema.CacheScope.PRIVATE);
         }
 
         @Override

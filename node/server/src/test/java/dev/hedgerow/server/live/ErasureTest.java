@@ -50,7 +50,7 @@ final class ErasureTest {
                                 "MATCH (a {id: 'ann'}) CREATE (a)-[:Knows]->(:Customer {id: '%s', mail: '%s'})"
                                         .formatted(KEY, VALUE))
                         .text("commit");
-        ok(server.post(GRAPH + "/tags", Map.of("name", "v1")));
+        ok(server.post(GRAPH + "/tags", Map.of("name", "v1", "message", "With " + KEY)));
         for (String branch : List.of("dropped", "open")) {
             ok(server.post(GRAPH + "/branches", Map.of("name", branch)));
             query(
@@ -318,6 +318,151 @@ final class ErasureTest {
             assertThat(report(server, erase(server)).at("/removed/operation records").asInt())
                     .isOne();
             assertThat(files(server, KEY)).isEmpty();
+        }
+    }
+
+    private static LiveServer create(LiveServer server, String schema, String cypher) {
+        ok(server.post("/v1/graphs", Map.of("name", "shop", "schema", schema)));
+        query(server, "main", cypher);
+        ok(server.post(GRAPH + "/tags", Map.of("name", "v1")));
+        return server;
+    }
+
+    private static String values(LiveServer server, String at, String property) {
+        return query(
+                        server,
+                        at,
+                        "MATCH (n) WHERE n.%1$s IS NOT NULL RETURN n.%1$s ORDER BY n.%1$s"
+                                .formatted(property))
+                .json()
+                .get("rows")
+                .toString();
+    }
+
+    private static JsonNode erased(LiveServer server, String type, String key) {
+        return server.ended(
+                ok(server.post(GRAPH + "/erase", Map.of("type", type, "key", List.of(key))))
+                        .text("id"));
+    }
+
+    @Test
+    void erasureAfterARenumberingTakesTheOldKeyOfTheSameNode() throws IOException {
+        String schema = "node P { id: I64 @key %s name: String }";
+        try (var server = new LiveServer(folder)) {
+            create(
+                    server,
+                    schema.formatted(""),
+                    "CREATE (:P {id: 1, name: 'Ann'}), (:P {id: 2, name: 'Bob'})");
+            applied(server, "main", schema.formatted("@convert(\"id + 1\")"), false);
+
+            erased(server, "P", "2");
+
+            assertThat(List.of(values(server, "main", "name"), values(server, "v1", "name")))
+                    .containsOnly("[[\"Bob\"]]");
+        }
+    }
+
+    @Test
+    void nodeThatHasTheFormerKeyOfAnErasedOneStays() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            create(
+                    server,
+                    "node P { phone: String @key  id: I64  name: String }",
+                    "CREATE (:P {phone: '555', id: 1, name: 'Ann'}), (:P {phone: '777', id: 2, name: 'Cy'})");
+            query(server, "main", "MATCH (p {name: 'Cy'}) DELETE p");
+            applied(server, "main", "node P { id: I64 @key  phone: String  name: String }", false);
+            query(server, "main", "CREATE (:P {phone: '555', id: 2, name: 'Bob'})");
+
+            assertThat(erased(server, "P", "2").toString()).contains("all of them stay");
+
+            assertThat(values(server, "main", "name")).isEqualTo("[[\"Ann\"]]");
+            assertThat(values(server, "v1", "name")).isEqualTo("[[\"Ann\"],[\"Cy\"]]");
+        }
+    }
+
+    @Test
+    void typesAndPropertiesThatOnceHadTheNameOfAnErasedOneStay() throws IOException {
+        String company = "node Company { id: String @key  name: String  memo: String? %s }\n";
+        String customer = "node Customer { id: String @key  name: String }";
+        try (var server = new LiveServer(folder)) {
+            create(
+                    server,
+                    "node Customer { id: I32 @key  name: String  note: I64? }",
+                    "CREATE (:Customer {id: 1, name: 'Acme', note: 5})");
+            applied(
+                    server,
+                    "main",
+                    "node Customer { id: String @key  name: String  note: String? }",
+                    false);
+            applied(
+                    server,
+                    "main",
+                    company.formatted("@rename_from(\"note\")")
+                            .replace("Company", "Company @rename_from(\"Customer\")"),
+                    false);
+            applied(server, "main", company.formatted("note: String?") + customer, false);
+            query(
+                    server,
+                    "main",
+                    "MATCH (c) SET c.note = '%s' CREATE (:Customer {id: '1', name: 'Ann'})"
+                            .formatted(VALUE));
+
+            erased(server, "Customer", "1");
+            report(
+                    server,
+                    applied(server, "main", company.formatted("") + customer, true)
+                            .get("erasure")
+                            .asString());
+
+            assertThat(files(server, VALUE)).isEmpty();
+            assertThat(values(server, "main", "name")).isEqualTo("[[\"Acme\"]]");
+            assertThat(values(server, "main", "memo")).isEqualTo("[[\"5\"]]");
+            assertThat(values(server, "v1", "note")).isEqualTo("[[5]]");
+        }
+    }
+
+    @Test
+    void erasureThatOneBranchForbidsChangesNoOther() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            create(server, SCHEMA, "CREATE (:Customer {id: 'ann'})");
+            ok(server.post(GRAPH + "/branches", Map.of("name", "z")));
+            applied(
+                    server,
+                    "z",
+                    SCHEMA + "node Order { n: I64 @key }\nedge By: Order -> Customer @card(1..1)",
+                    false);
+            query(server, "z", "MATCH (c:Customer) CREATE (:Order {n: 1})-[:By]->(c)");
+
+            assertThat(erased(server, "Customer", "ann").at("/failure/code").asString())
+                    .isEqualTo("rows_invalid");
+            assertThat(values(server, "main", "id")).isEqualTo("[[\"ann\"]]");
+        }
+    }
+
+    @Test
+    void administratorOfSomeBranchesRemovesNothingFromTheOthers() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            create(server, SCHEMA, "CREATE (:Customer {id: 'ann'})");
+            String token =
+                    ok(server.post(
+                                    "/v1/tokens",
+                                    Map.of(
+                                            "name",
+                                            "a",
+                                            "right",
+                                            "administer",
+                                            "branches",
+                                            "agent/")))
+                            .text("token");
+
+            assertThat(
+                            List.of(
+                                    server.ask(token, "DELETE", GRAPH, null),
+                                    server.ask(token, "DELETE", GRAPH + "?purge=true", null),
+                                    server.ask(
+                                            token, "PUT", GRAPH + "/retention", Map.of("days", 1))))
+                    .extracting(Answer::status)
+                    .containsOnly(403);
         }
     }
 

@@ -181,7 +181,7 @@ public final class Authorizer {
         return graph;
     }
 
-    /** An erasure needs the right to administer, and reaches every branch. */
+    /** What removes data from every branch needs the right to administer, and all branches. */
     public void checkErasure(Principal principal, String what) {
         check(principal, AccessLevel.ADMINISTER, what);
         checkBranch(principal, what, Branch.MAIN);

@@ -53,7 +53,12 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * @param allowDataLoss whether what it drops is erased from all history
      */
     public record Request(
-            String graph, String branch, String schema, int ifVersion, List<String> planned, boolean allowDataLoss) {}
+            String graph,
+            String branch,
+            String schema,
+            int ifVersion,
+            List<String> planned,
+            boolean allowDataLoss) {}
 
     /**
      * The result, for messages.
@@ -181,7 +186,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
         return graph.changeSchema(
                 tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
-}
+    }
 
     /** The steps that read or hide rows. */
     public static List<String> notAdditive(List<SchemaMigrationResult.Assessment> steps) {

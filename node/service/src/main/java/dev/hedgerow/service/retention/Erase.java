@@ -16,6 +16,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.RetryPolicy;
+import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
@@ -152,7 +153,14 @@ public final class Erase implements OperationType<Erase.Request> {
         Erasure erasure = graphs.erasure(graph, request.erasure());
         String actor = steps.origin().actor();
         if (!isWhole) {
-            steps.commit("check", erasure::check);
+            // After a completed drop, a new branch of an old commit must not prevent the erasure.
+            if (steps.origin()
+                    .parent()
+                    .flatMap(operations::find)
+                    .filter(drop -> drop.state() == State.SUCCEEDED)
+                    .isEmpty()) {
+                steps.commit("check", erasure::check);
+            }
             Supplier<List<String>> rows =
                     () ->
                             erasure.run(

@@ -106,7 +106,8 @@ class ApplySchemaTest {
                             0,
                             ApplySchema.notAdditive(
                                     graph.planSchema(Branch.MAIN, Schemas.parse("s.pg", schema), 0)
-                                            .steps()), false),
+                                            .steps()),
+                            false),
                     Origin.of("ann", "default"));
         }
 

@@ -30,9 +30,9 @@ import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
@@ -124,7 +124,20 @@ final class EraseTest {
                             ? operations.enqueue(
                                     tx,
                                     (ApplySchema) types.getLast(),
-                                    new ApplySchema.Request(id.value(), Branch.MAIN, KEPT, 0, ApplySchema.notAdditive(new Graphs(store, environment).open(id).planSchema(Branch.MAIN, Schemas.parse("s.pg", KEPT), 0).steps()), true),
+                                    new ApplySchema.Request(
+                                            id.value(),
+                                            Branch.MAIN,
+                                            KEPT,
+                                            0,
+                                            ApplySchema.notAdditive(
+                                                    new Graphs(store, environment)
+                                                            .open(id)
+                                                            .planSchema(
+                                                                    Branch.MAIN,
+                                                                    Schemas.parse("s.pg", KEPT),
+                                                                    0)
+                                                            .steps()),
+                                            true),
                                     origin)
                             : operations.enqueue(
                                     tx,
