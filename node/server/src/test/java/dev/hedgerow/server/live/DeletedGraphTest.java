@@ -2,9 +2,18 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -14,6 +23,7 @@ import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +157,77 @@ class DeletedGraphTest {
             awaitWrite(server, "limit_exceeded");
             server.ended(server.delete("/v1/graphs/large?purge=true").text("id"));
             awaitWrite(server, "");
+        }
+    }
+
+    @Test
+    void K11_deletedGraphIsRemovedAfterSevenDaysAndNotBefore() throws IOException {
+        Path data;
+        String old;
+        String young;
+        try (var server = new LiveServer(folder)) {
+            data = server.data();
+            old = server.towns("old");
+            young = server.towns("young");
+            for (String graph : List.of(old, young)) {
+                server.ended(server.delete("/v1/graphs/" + graph).text("id"));
+            }
+        }
+        String expiry;
+        try (Store store = Stores.open(data.resolve("store"), Environment.system())) {
+            backdate(store, old, GraphDeletion.KEPT.plusHours(1));
+            backdate(store, young, GraphDeletion.KEPT.minusHours(1));
+            var operations = new Operations(store, Environment.system());
+            assertThat(new Schedules(operations).find(new Expiry().kind())).isPresent();
+            var origin = Origin.of("test", "default");
+            var request = new GraphDeletion.Request();
+            expiry =
+                    store.transact(tx -> operations.enqueue(tx, new Expiry(), request, origin))
+                            .value();
+        }
+        try (var server = new LiveServer(folder)) {
+            server.ended(expiry);
+            server.get("/v1/operations")
+                    .json()
+                    .get("operations")
+                    .forEach(each -> server.ended(each.get("id").asString()));
+
+            assertThat(server.post("/v1/graphs/old/undelete", Map.of()).status()).isEqualTo(404);
+            assertThat(server.post("/v1/graphs/young/undelete", Map.of()).status()).isEqualTo(200);
+            assertThat(query(server, "young")).isEqualTo(200);
+        }
+        assertThat(keys(data, new Subspace(18, "graph"), old)).hasSize(1);
+    }
+
+    private static void backdate(Store store, String graph, Duration age) {
+        store.transact(tx -> {
+            tx.put(
+                    GraphKeys.deleted("default", new GraphId(graph)),
+                    Tuple.of(store.time().minus(age).toEpochMilli()));
+            return graph;
+        });
+    }
+
+    /** Stands for the hourly operation while the node is stopped. */
+    private record Expiry() implements OperationType<GraphDeletion.Request> {
+        @Override
+        public String kind() {
+            return "expire-graphs";
+        }
+
+        @Override
+        public Class<GraphDeletion.Request> request() {
+            return GraphDeletion.Request.class;
+        }
+
+        @Override
+        public List<Target> targets(GraphDeletion.Request request) {
+            return List.of(Target.exclusive("catalog", "deleted graphs"));
+        }
+
+        @Override
+        public void run(GraphDeletion.Request request, Steps steps) {
+            throw new AssertionError("The node runs it");
         }
     }
 

@@ -94,7 +94,6 @@ class ErasureTest {
         kills += killInSteps(nodes, clients, newest.id());
         assertGone(nodes, VALUE);
 
-        System.out.println(kills + " kills");
         assertThat(kills).isGreaterThan(2);
         assertThat(
                         clients.get()
@@ -146,6 +145,7 @@ class ErasureTest {
                                                                 "n",
                                                                 interrupted.size()))),
                                         Optional.empty());
+                System.out.println(now.kind() + " was killed in " + interrupted);
                 nodes.forEach(PackagedNode::kill);
                 // a member starts only with a majority
                 nodes.stream()
