@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.migration.SchemaHistory;
@@ -106,8 +107,8 @@ final class SchemaMerge {
             return new Result(present.schema(), present, false, List.of());
         }
         Schema restored = Schemas.restored(then, present.schema(), graphContext.versions(reader));
-        return new Result(
-                present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
+checkNotErased(reader, graphContext, present.schema(), restored);
+ return new Result( present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
     }
 
     /**
@@ -205,7 +206,8 @@ final class SchemaMerge {
                     request.source() == MergeRequest.Source.REVERT
                             ? Schemas.restored(merged, target, graphContext.versions(reader))
                             : merged;
-            checkStored(result);
+            checkNotErased(reader, graphContext, target, result);
+checkStored(result);
             checkDeclarations(result);
             merge.checkInputs(history, result);
             known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, result));
@@ -215,6 +217,23 @@ final class SchemaMerge {
                     Failure.WRONG_STATE,
                     "'%s' and '%s' both %s, or use 'schema apply' instead"
                             .formatted(request.from(), into.name(), e.getMessage()));
+        }
+    }
+
+    /** Rows that have not changed are not checked again, so they would lack a required value. */
+    private static void checkNotErased(Reader reader, GraphContext graphContext, Schema before, Schema after) {
+        for (TypeRowCodec rows : new RowMapper(after).all()) {
+            EntityType type = rows.type();
+            for (Property property : type.properties()) {
+                if (!property.nullable()
+                        && before.find(type.number()).flatMap(old -> old.shape().find(property.number())).isEmpty()
+                        && ErasedRows.hasProperty(reader, graphContext.id(), type.number(), property.number())) {
+                    throw HedgerowException.of(
+                            Failure.WRONG_STATE,
+                            "This would bring back %s.%s, which is required and was erased. Create a branch at that commit, and drop the property there"
+                                    .formatted(type.name(), property.name()));
+                }
+            }
         }
     }
 

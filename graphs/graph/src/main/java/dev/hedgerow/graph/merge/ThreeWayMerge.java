@@ -205,7 +205,7 @@ final class ThreeWayMerge {
             violations.add(
                     id,
                     "the merged schema has no place for this write",
-                    "choose %s to discard it, or restore what was dropped"
+                    "choose %s to discard it, and write it again afterwards: its type or property was dropped, or the key has changed"
                             .formatted(byOurs ? "theirs" : "ours"));
         }
     }

@@ -33,6 +33,15 @@ public final class ErasedRows {
         tx.put(editsKey(graph), Tuple.of(edits));
     }
 
+    /** Records that old commits have lost the values of a property. */
+    public static void markProperty(Transaction tx, GraphId graph, int type, int property) {
+        tx.put(GraphKeys.GRAPH.key(graph.value(), "ep", type, property), Tuple.of());
+    }
+
+    public static boolean hasProperty(Reader reader, GraphId graph, int type, int property) {
+        return reader.get(GraphKeys.GRAPH.key(graph.value(), "ep", type, property)).isPresent();
+    }
+
     private static Key editsKey(GraphId graph) {
         return GraphKeys.GRAPH.key(graph.value(), "ef");
     }

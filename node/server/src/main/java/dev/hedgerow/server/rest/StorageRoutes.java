@@ -62,7 +62,7 @@ final class StorageRoutes {
         Optional<Integer> days = call.body(Graph.RetainGraph.class).days();
         if (days.filter(each -> each < 1 || each > DAYS_MAX).isPresent()) {
             throw Call.invalid(
-                    "A retention is 1 to %d days; leave 'days' out to keep the whole history"
+                    "A retention is 1 to %d days, or unlimited (in a request: without 'days')"
                             .formatted(DAYS_MAX));
         }
         return Reply.ok(

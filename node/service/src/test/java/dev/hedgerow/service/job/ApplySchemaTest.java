@@ -315,7 +315,7 @@ class ApplySchemaTest {
         assertThat(graph.planSchema(Branch.MAIN, Schemas.parse("wide", WIDE), 0).steps()).isEmpty();
         assertThat(graph.log(Branch.MAIN, Optional.empty(), 100))
                 .as("killed at %d", write)
-                .filteredOn(commit -> commit.message().equals("schema version 2"))
+                .filteredOn(commit -> commit.message().startsWith("schema version 2: "))
                 .extracting(Commit::schemaVersion)
                 .containsExactly(2);
         assertThat(aged(graph, 7_000)).hasSize(1);
