@@ -1,11 +1,5 @@
 package dev.hedgerow.graph.write;
 
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.TransactionOptions;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Collections;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
@@ -22,12 +16,18 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commits writes. One attempt reads the row of the branch (which names the schema) and what the
@@ -40,11 +40,14 @@ public final class Committer {
 
     public static final int CONFLICT_KEYS_MAX = 100;
 
-    /** After conflicts for this time, a backfill pauses until the commit, at most for a multiple of it. */
+    /**
+     * After conflicts for this time, a backfill pauses until the commit, at most for a multiple of
+     * it.
+     */
     private static final Duration LONG = Duration.ofMillis(100);
 
     private static final int PAUSE_FACTOR = 10;
-private static final int PAUSES_MAX = 3;
+    private static final int PAUSES_MAX = 3;
 
     private final GraphContext graphContext;
 
@@ -89,47 +92,69 @@ private static final int PAUSES_MAX = 3;
 
     public WriteOutcome commit(CommitRequest request, TypedRows typed) {
         long pause = 0;
-for (int pauses = 0; ; pauses++) {
-try {
-return commit(request, typed, pauses < PAUSES_MAX, pause);
-} catch (Overtaken overtaken) {
-pause = pauseBackfill(overtaken);
-}
-}
-}
+        for (int pauses = 0; ; pauses++) {
+            try {
+                return commit(request, typed, pauses < PAUSES_MAX, pause);
+            } catch (Overtaken overtaken) {
+                pause = pauseBackfill(overtaken);
+            }
+        }
+    }
 
-/** Returns the end of the pause, in milliseconds since 1970. */
-private long pauseBackfill(Overtaken writer) {
-Duration length = Collections.min(List.of(writer.spent.multipliedBy(PAUSE_FACTOR), TransactionOptions.TIMEOUT_MAX));
-long until = graphContext.store().time().plus(length).toEpochMilli();
-return graphContext.store().transact(tx -> {
-tx.max(writer.space.migrationPause(), until);
-return until;
-});
-}
+    /** Returns the end of the pause, in milliseconds since 1970. */
+    private long pauseBackfill(Overtaken writer) {
+        Duration length =
+                Collections.min(
+                        List.of(
+                                writer.spent.multipliedBy(PAUSE_FACTOR),
+                                TransactionOptions.TIMEOUT_MAX));
+        long until = graphContext.store().time().plus(length).toEpochMilli();
+        return graphContext
+                .store()
+                .transact(tx -> {
+                    tx.max(writer.space.migrationPause(), until);
+                    return until;
+                });
+    }
 
-/** Lets the backfill continue with this commit, unless another writer has asked for more time. */
-private void endPause(Transaction tx, BranchRecord branch, long pause) {
-var key = new BranchKeys(graphContext.id(), branch.number()).migrationPause();
-if (pause != 0 && tx.snapshot().get(key).filter(until -> Transaction.counter(until) == pause).isPresent()) { tx.delete(key); }
-}
+    /**
+     * Lets the backfill continue with this commit, unless another writer has asked for more time.
+     */
+    private void endPause(Transaction tx, BranchRecord branch, long pause) {
+        var key = new BranchKeys(graphContext.id(), branch.number()).migrationPause();
+        if (pause != 0
+                && tx.snapshot()
+                        .get(key)
+                        .filter(until -> Transaction.counter(until) == pause)
+                        .isPresent()) {
+            tx.delete(key);
+        }
+    }
 
-private WriteOutcome commit(CommitRequest request, TypedRows typed, boolean mayPause, long pause) {
-Clock clock = graphContext.environment().clock();
+    private WriteOutcome commit(
+            CommitRequest request, TypedRows typed, boolean mayPause, long pause) {
+        Clock clock = graphContext.environment().clock();
         long begun = clock.nanos();
         // the branch of the attempt before, if a backfill can have caused its conflict
-var overtaken = new AtomicReference<@Nullable BranchKeys>();
-Runnable pauseIfLong = () -> {
-BranchKeys space = overtaken.get();
-var spent = Duration.ofNanos(clock.nanos() - begun);
-if (space != null && spent.compareTo(LONG) > 0) { throw new Overtaken(space, spent); }
-};
-Function<Transaction, Result> function = tx -> {
-pauseIfLong.run();
-BranchRecord branch = BranchRecord.read(tx, graphContext.id(), request.branch());
-if (mayPause && branch.pendingVersion() != 0) { overtaken.set(new BranchKeys(graphContext.id(), branch.number())); }
-endPause(tx, branch, pause);
-return attempt(tx, branch, request, typed);
+        var overtaken = new AtomicReference<@Nullable BranchKeys>();
+        Runnable pauseIfLong =
+                () -> {
+                    BranchKeys space = overtaken.get();
+                    var spent = Duration.ofNanos(clock.nanos() - begun);
+                    if (space != null && spent.compareTo(LONG) > 0) {
+                        throw new Overtaken(space, spent);
+                    }
+                };
+        Function<Transaction, Result> function =
+                tx -> {
+                    pauseIfLong.run();
+                    BranchRecord branch =
+                            BranchRecord.read(tx, graphContext.id(), request.branch());
+                    if (mayPause && branch.pendingVersion() != 0) {
+                        overtaken.set(new BranchKeys(graphContext.id(), branch.number()));
+                    }
+                    endPause(tx, branch, pause);
+                    return attempt(tx, branch, request, typed);
                 };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
@@ -141,10 +166,14 @@ return attempt(tx, branch, request, typed);
                         IdempotencyRecord.committed(bytes, request.digest(), commitTimestamp);
             };
         } catch (WriteRejected writeRejected) {
-            return writeRejected.outcome(); } catch (HedgerowException e) {
-if (e.failure() == Failure.DEADLINE_EXCEEDED || e.failure() == Failure.TRANSACTION_CONFLICT) { pauseIfLong.run(); }
-throw e;
-}
+            return writeRejected.outcome();
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.DEADLINE_EXCEEDED
+                    || e.failure() == Failure.TRANSACTION_CONFLICT) {
+                pauseIfLong.run();
+            }
+            throw e;
+        }
     }
 
     private Result attempt(

@@ -177,9 +177,8 @@ class ConversionTest {
             }
             writer.during("cast", client, CAST);
             writer.during("@range", client, CAST.replace("n: I64", "n: I64 @range(..1000000)"));
-            writer.during(
-                    "@convert", client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
-            
+            writer.during("@convert", client, CAST.replace("n: I64", "n: I64 @convert(\"n + 0\")"));
+
             writer.during("soft drop", client, CAST.replace("note: String?", ""));
             assertNumbers(client, rows, writer.written.cardinality());
         }
@@ -197,7 +196,7 @@ class ConversionTest {
             this.rows = rows;
         }
 
-        void during(String name,  HedgerowClient client, String schema) {
+        void during(String name, HedgerowClient client, String schema) {
             var ended = new AtomicBoolean();
             Task<Operation> change =
                     Task.call(
@@ -215,13 +214,13 @@ class ConversionTest {
             assertThat(change.await().succeeded()).as(name).isTrue();
         }
 
-        void until(String name,  BooleanSupplier ended) {
+        void until(String name, BooleanSupplier ended) {
             var latencies = new ArrayList<Long>();
             long first = ENVIRONMENT.clock().nanos();
             do {
                 int id = random.nextInt(1, rows);
-written.set(id);
-long begun = ENVIRONMENT.clock().nanos();
+                written.set(id);
+                long begun = ENVIRONMENT.clock().nanos();
                 var _ = graph.mutate("main", List.of(negated(id)), Optional.empty());
                 latencies.add(ENVIRONMENT.clock().nanos() - begun);
             } while (!ended.getAsBoolean());
