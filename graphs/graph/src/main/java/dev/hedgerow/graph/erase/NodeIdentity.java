@@ -18,11 +18,12 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.value.TupleConverter;
+import dev.hedgerow.schema.ValueCodec;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -240,8 +241,9 @@ final class NodeIdentity {
                         return ours == null
                                 || theirs == null
                                 || (!(ours instanceof RowConverter.Failed)
-                                        && Tuple.of(TupleConverter.element(ours))
-                                                .equals(Tuple.of(theirs)));
+                                        && Arrays.equals(
+                                                ValueCodec.encode(ours),
+                                                Tuple.of(theirs).encode()));
                     });
         }
 

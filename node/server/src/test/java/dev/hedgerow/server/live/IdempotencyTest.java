@@ -89,17 +89,8 @@ class IdempotencyTest {
                 "/v1/backup",
                 Map.of("folder", folder.resolve("one").toString()),
                 Map.of("folder", folder.resolve("other").toString()));
-        put(
-                writes,
-                "POST /v1/tokens",
-                "/v1/tokens",
-                Map.of("name", "made"),
-                Map.of("name", "other"));
-        String token = server.post("/v1/tokens", Map.of("name", "old")).text("id");
-        String other = server.post("/v1/tokens", Map.of("name", "other")).text("id");
-        writes.put(
-                "DELETE /v1/tokens/{token}",
-                new Write("/v1/tokens/" + token, null, "/v1/tokens/" + other, null));
+        tokens(writes);
+
         tables(writes);
         server.towns("spare");
         writes.put(graph + "/warm", new Write(towns + "/warm", "", "/v1/graphs/spare/warm", ""));
@@ -145,6 +136,20 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/branches/{branch}",
                 new Write(towns + "/branches/old", null, towns + "/branches/made", null));
+    }
+
+    private void tokens(Map<String, Write> writes) {
+        put(
+                writes,
+                "POST /v1/tokens",
+                "/v1/tokens",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        String token = server.post("/v1/tokens", Map.of("name", "old")).text("id");
+        String other = server.post("/v1/tokens", Map.of("name", "other")).text("id");
+        writes.put(
+                "DELETE /v1/tokens/{token}",
+                new Write("/v1/tokens/" + token, null, "/v1/tokens/" + other, null));
     }
 
     private void tables(Map<String, Write> writes) {

@@ -153,14 +153,7 @@ public final class Erase implements OperationType<Erase.Request> {
         Erasure erasure = graphs.erasure(graph, request.erasure());
         String actor = steps.origin().actor();
         if (!isWhole) {
-            // After a completed drop, a new branch of an old commit must not prevent the erasure.
-            if (steps.origin()
-                    .parent()
-                    .flatMap(operations::find)
-                    .filter(drop -> drop.state() == State.SUCCEEDED)
-                    .isEmpty()) {
-                steps.commit("check", erasure::check);
-            }
+            check(erasure, steps);
             Supplier<List<String>> rows =
                     () ->
                             erasure.run(
@@ -206,6 +199,17 @@ public final class Erase implements OperationType<Erase.Request> {
         steps.output(
                 new ErasureReport(
                         request.name(), request.subject(), removed, members.lines(), remaining));
+    }
+
+    private void check(Erasure erasure, Steps steps) {
+        // After a completed drop, a new branch of an old commit must not prevent the erasure.
+        if (steps.origin()
+                .parent()
+                .flatMap(operations::find)
+                .filter(drop -> drop.state() == State.SUCCEEDED)
+                .isEmpty()) {
+            steps.commit("check", erasure::check);
+        }
     }
 
     /** Errors of the store name keys, which must not get into the record of this operation. */
