@@ -230,7 +230,8 @@ public sealed interface SchemaStep {
                     + type.name()
                     + "."
                     + property
-                    + before.map(old -> ", before " + old.type() + (old.nullable() ? "?" : "")).orElse("")
+                    + before.map(old -> ", before " + old.type() + (old.nullable() ? "?" : ""))
+                            .orElse("")
                     + expression.map(text -> ", computed as " + text).orElse("");
         }
     }

@@ -50,7 +50,9 @@ public final class OperationOutputs {
         table.row("files of", members.isEmpty() ? "this server" : members);
         table.print(terminal);
         if (report.path("removed").path("row versions").asLong(0) == 0) {
-            terminal.out().println("NO ROW WAS FOUND: it never existed, or was removed before. Check the name and the key.");
+            terminal.out()
+                    .println(
+                            "NO ROW WAS FOUND: it never existed, or was removed before. Check the name and the key.");
         }
         terminal.out().println("Copies can remain in:");
         report.path("remaining")

@@ -139,10 +139,15 @@ public final class Eraser {
     public void run(
             Subject planned, String actor, LongConsumer progress, Consumer<String> waiting) {
         Subject subject = planned.nodes().isEmpty() ? planned : withAllKeys(planned, waiting);
-        var _ = graph.store().transact(tx -> {
-            subject.properties().forEach(each -> ErasedRows.markProperty(tx, graph.id(), each.type(), each.number()));
-            return true;
-        });
+        var _ =
+                graph.store()
+                        .transact(tx -> {
+                            subject.properties()
+                                    .forEach(each ->
+                                            ErasedRows.markProperty(
+                                                    tx, graph.id(), each.type(), each.number()));
+                            return true;
+                        });
         for (int pass = 0; pass < PASSES_MAX; pass++) {
             boolean wasAtAHead = deleteAtHeads(subject, actor);
             graph.store().transact(this::abortWriters);

@@ -1,11 +1,11 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
@@ -107,8 +107,9 @@ final class SchemaMerge {
             return new Result(present.schema(), present, false, List.of());
         }
         Schema restored = Schemas.restored(then, present.schema(), graphContext.versions(reader));
-checkNotErased(reader, graphContext, present.schema(), restored);
- return new Result( present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
+        checkNotErased(reader, graphContext, present.schema(), restored);
+        return new Result(
+                present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
     }
 
     /**
@@ -207,7 +208,7 @@ checkNotErased(reader, graphContext, present.schema(), restored);
                             ? Schemas.restored(merged, target, graphContext.versions(reader))
                             : merged;
             checkNotErased(reader, graphContext, target, result);
-checkStored(result);
+            checkStored(result);
             checkDeclarations(result);
             merge.checkInputs(history, result);
             known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, result));
@@ -221,13 +222,17 @@ checkStored(result);
     }
 
     /** Rows that have not changed are not checked again, so they would lack a required value. */
-    private static void checkNotErased(Reader reader, GraphContext graphContext, Schema before, Schema after) {
+    private static void checkNotErased(
+            Reader reader, GraphContext graphContext, Schema before, Schema after) {
         for (TypeRowCodec rows : new RowMapper(after).all()) {
             EntityType type = rows.type();
             for (Property property : type.properties()) {
                 if (!property.nullable()
-                        && before.find(type.number()).flatMap(old -> old.shape().find(property.number())).isEmpty()
-                        && ErasedRows.hasProperty(reader, graphContext.id(), type.number(), property.number())) {
+                        && before.find(type.number())
+                                .flatMap(old -> old.shape().find(property.number()))
+                                .isEmpty()
+                        && ErasedRows.hasProperty(
+                                reader, graphContext.id(), type.number(), property.number())) {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
                             "This would bring back %s.%s, which is required and was erased. Create a branch at that commit, and drop the property there"

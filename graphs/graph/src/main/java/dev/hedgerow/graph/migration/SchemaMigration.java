@@ -45,9 +45,9 @@ public final class SchemaMigration {
     private static final Duration LOCK_WAIT = Duration.ofMillis(100);
 
     /** Of the step that the message of a commit names. */
-private static final int STEP_CHARS_MAX = 200;
+    private static final int STEP_CHARS_MAX = 200;
 
-private final GraphContext context;
+    private final GraphContext context;
 
     public SchemaMigration(GraphContext context) {
         this.context = context;
@@ -158,12 +158,20 @@ private final GraphContext context;
     private CommitCodec.Head follow(
             Transaction tx, BranchRecord branch, Schema schema, String actor) {
         follow(tx, context, branch, new RowMapper(schema));
-        List<SchemaStep> steps = Schemas.compare(context.rows(branch.schemaVersion()).schema(), schema);
+        List<SchemaStep> steps =
+                Schemas.compare(context.rows(branch.schemaVersion()).schema(), schema);
         String message = "schema version " + schema.version();
         if (!steps.isEmpty()) {
             String first = steps.getFirst().toString().lines().findFirst().orElse("");
-            message += ": " + (first.length() > STEP_CHARS_MAX ? first.substring(0, first.offsetByCodePoints(0, STEP_CHARS_MAX / 2)) + "…" : first)
-                    + (steps.size() > 1 ? ", and %d more".formatted(steps.size() - 1) : "");
+            message +=
+                    ": "
+                            + (first.length() > STEP_CHARS_MAX
+                                    ? first.substring(
+                                                    0,
+                                                    first.offsetByCodePoints(0, STEP_CHARS_MAX / 2))
+                                            + "…"
+                                    : first)
+                            + (steps.size() > 1 ? ", and %d more".formatted(steps.size() - 1) : "");
         }
         return new CommitCodec.Head(actor, message, Optional.empty(), schema.version());
     }

@@ -426,9 +426,14 @@ final class ErasureTest {
         try (var server = new LiveServer(folder)) {
             create(server, "node P { id: I64 @key  ssn: String }", "CREATE (:P {id: 1, ssn: 'x'})");
             String first = query(server, "main", "CREATE (:P {id: 2, ssn: 'y'})").text("commit");
-            report(server, applied(server, "main", "node P { id: I64 @key }", true).get("erasure").asString());
+            report(
+                    server,
+                    applied(server, "main", "node P { id: I64 @key }", true)
+                            .get("erasure")
+                            .asString());
 
-            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).body()).contains("P.ssn, which is required and was erased");
+            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).body())
+                    .contains("P.ssn, which is required and was erased");
         }
     }
 
