@@ -24,6 +24,7 @@ SOURCES = {
     "Failure": ["OperationError"],
     "GraphInfo": ["Graph"],
     "Import": ["ImportProposal", "LoadedImport"],
+    "SchemaStep": ["SchemaPlanStep"],
     "Side": ["ConflictSide"],
 }
 SCALARS = {str: "string", datetime: "string", int: "integer", float: "number", bool: "boolean"}

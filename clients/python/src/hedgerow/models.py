@@ -511,8 +511,7 @@ class SchemaStep:
     """One step of a schema change, and the number of rows that it reads, rewrites or hides.
 
     ``category`` is ``additive``, ``checked``, ``converting``, ``soft drop`` or ``hard drop``.
-    ``complete`` is
-    false if there were too many rows to search all for obstacles.
+    ``complete`` is false if there were too many rows to search all for obstacles.
     """
 
     step: str

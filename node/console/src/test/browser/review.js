@@ -78,7 +78,10 @@ await step("the changed neighbourhood is drawn without colour alone", async () =
     await page.getByRole("heading", { name: "New lead times" }).click();
     await page.keyboard.press("g");
     const drawing = page.getByRole("dialog", { name: "Changes in the graph" });
-    await drawing.getByRole("link", { name: /^Part C .*, changed$/ }).getByText("~").waitFor();
+    await drawing
+        .getByRole("link", { name: /^Part C .*, changed$/ })
+        .getByText("~")
+        .waitFor();
     await drawing.getByRole("link", { name: "Part E, added" }).getByText("+").waitFor();
     await page.keyboard.press("Escape");
 });

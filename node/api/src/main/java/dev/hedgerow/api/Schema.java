@@ -79,7 +79,7 @@ public record Schema(
     /**
      * One step of a migration.
      *
-     * @param step its line in {@code steps}
+     * @param step its line in the plan
      * @param category {@code checked} and {@code converting} steps read all rows first. After a
      *     {@code soft drop}, only earlier commits have the values, and after a {@code hard drop}
      *     none.
