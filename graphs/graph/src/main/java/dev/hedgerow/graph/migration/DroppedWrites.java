@@ -120,16 +120,22 @@ public final class DroppedWrites {
         }
     }
 
-    /** Whether the rows live on under another key, so that a deletion would be lost too. */
+    /**
+     * Whether the rows live on under another key, so that a deletion would be lost too. That is the
+     * earlier key if the change is undone.
+     */
     private boolean isCopied(EntityType type) {
-        return schemas.rows().all().stream()
-                .map(TypeRowCodec::type)
-                .anyMatch(other -> {
-                    RowDefinition.Conversion copy =
-                            other.shape().conversions().get(RowDefinition.ROWS);
-                    return copy != null
-                            && (copy.replaces() == type.number()
-                                    || other.name().equals(type.name()));
-                });
+        for (TypeRowCodec codec : schemas.rows().all()) {
+            EntityType other = codec.type();
+            if (other.name().equals(type.name()) || isCopy(other, type) || isCopy(type, other)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isCopy(EntityType type, EntityType of) {
+        RowDefinition.Conversion copy = type.shape().conversions().get(RowDefinition.ROWS);
+        return copy != null && copy.replaces() == of.number();
     }
 }
