@@ -1,6 +1,7 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.archive.DumpPart;
 import dev.hedgerow.graph.archive.DumpWriter;
 import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
@@ -148,9 +149,17 @@ public final class Graphs {
      * The rows of a new graph before {@link #publish}. Closing deletes them unless they were
      * published.
      */
-    public interface Staged extends AutoCloseable {
+    public static final class Staged implements AutoCloseable {
+        private final StagedGraph rows;
+
+        private Staged(StagedGraph rows) {
+            this.rows = rows;
+        }
+
         @Override
-        void close();
+        public void close() {
+            rows.close();
+        }
     }
 
     /**
@@ -158,7 +167,8 @@ public final class Graphs {
      * line ends.
      */
     public void dump(Graph graph, List<Attachment> attachments, Consumer<byte[]> lines) {
-        DumpWriter.write(context(graph.id()), graph.entry().name(), attachments, lines);
+        DumpWriter.write(
+                context(graph.id()), graph.entry().name(), parts(attachments, graph.id()), lines);
     }
 
     /**
@@ -168,19 +178,31 @@ public final class Graphs {
      *     the future
      */
     public Staged stageDump(InputStream dump, List<Attachment> attachments) {
-        return StagedDump.of(context(ids.graph()), dump, attachments);
+        GraphId id = ids.graph();
+        return new Staged(StagedDump.of(context(id), dump, parts(attachments, id)));
+    }
+
+    private static List<DumpPart> parts(List<Attachment> attachments, GraphId id) {
+        return attachments.stream()
+                .map(each -> new DumpPart(each.name(), each.prefix().apply(id), each.check()))
+                .toList();
     }
 
     /** Copies the schema and the rows of a view as the first commit of a new graph. */
     public Staged stageFork(Graph source, ViewAddress at, MergeRequest.Progress progress) {
-        return StagedFork.of(
-                context(ids.graph()), context(source.id()), source.entry().name(), at, progress);
+        return new Staged(
+                StagedFork.of(
+                        context(ids.graph()),
+                        context(source.id()),
+                        source.entry().name(),
+                        at,
+                        progress));
     }
 
     /** Makes staged rows a graph of the catalog; fails like {@link #requireFree}. */
     public GraphId publish(
             Transaction tx, Staged staged, String tenant, String name, String actor) {
-        var graph = (StagedGraph) staged;
+        StagedGraph graph = staged.rows;
         register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor));
         return graph.id();
     }

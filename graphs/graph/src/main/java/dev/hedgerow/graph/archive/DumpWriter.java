@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.archive;
 
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graphs.Attachment;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -33,23 +32,12 @@ public final class DumpWriter {
 
     /** See {@code Graphs.dump}. */
     public static void write(
-            GraphContext context,
-            String name,
-            List<Attachment> attachments,
-            Consumer<byte[]> lines) {
+            GraphContext context, String name, List<DumpPart> attachments, Consumer<byte[]> lines) {
         Store store = context.store();
         var pins = new ArrayList<Store.Snapshot>();
         try (var now = store.snapshot()) {
             store.catchUp();
-            for (BranchRecord branch : BranchRecord.named(now, context.id())) {
-                if (branch.pendingVersion() != 0) {
-                    // the dump would have the pending schema without the operation that ends it
-                    throw HedgerowException.of(
-                            Failure.LOCKED,
-                            "The schema of '%s' is being changed: dump the graph when that has ended"
-                                    .formatted(branch.name()));
-                }
-            }
+            checkNoPendingSchema(now, context);
             Map<Key, CommitTimestamp> protections = scope(now, context).protections(now);
             // a branch that is deleted meanwhile must not take its fork point out of the dump
             new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));
@@ -64,8 +52,8 @@ public final class DumpWriter {
                                 version.value().orElse(null)));
             }
             addProtections(out, GRAPH, root, protections);
-            for (Attachment attachment : attachments) {
-                Key prefix = attachment.prefix().apply(context.id());
+            for (DumpPart attachment : attachments) {
+                Key prefix = attachment.prefix();
                 for (Entry row : now.stream(KeyRange.below(prefix))) {
                     out.add(
                             Tuple.of(
@@ -94,6 +82,18 @@ public final class DumpWriter {
             out.end();
         } finally {
             pins.forEach(Store.Snapshot::close);
+        }
+    }
+
+    private static void checkNoPendingSchema(Reader now, GraphContext context) {
+        for (BranchRecord branch : BranchRecord.named(now, context.id())) {
+            if (branch.pendingVersion() != 0) {
+                // the dump would have the pending schema without the operation that ends it
+                throw HedgerowException.of(
+                        Failure.LOCKED,
+                        "The schema of '%s' is being changed: dump the graph when that has ended"
+                                .formatted(branch.name()));
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package dev.hedgerow.graph.archive;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.Graphs.Attachment;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
@@ -43,7 +42,7 @@ public final class StagedDump extends StagedGraph {
     private static final int PROTECTIONS_MAX = 50_000;
     private static final int SCHEMAS_MAX = 100_000;
 
-    private final List<Attachment> attachments;
+    private final List<DumpPart> attachments;
     private final CommitTimestamp upTo;
     private final Map<Key, CommitTimestamp> protections = new TreeMap<>();
     private final TreeSet<Integer> schemas = new TreeSet<>();
@@ -56,14 +55,12 @@ public final class StagedDump extends StagedGraph {
     private @Nullable CommitTimestamp created;
     private Store.@Nullable Scope scope;
 
-    private StagedDump(GraphContext context, List<Attachment> attachments, CommitTimestamp upTo) {
+    private StagedDump(GraphContext context, List<DumpPart> attachments, CommitTimestamp upTo) {
         super(
                 context,
                 Stream.concat(
                                 Stream.of(context.keys()),
-                                attachments.stream()
-                                        .map(each ->
-                                                KeyRange.below(each.prefix().apply(context.id()))))
+                                attachments.stream().map(each -> KeyRange.below(each.prefix())))
                         .toList());
         this.attachments = attachments;
         this.upTo = upTo;
@@ -71,7 +68,7 @@ public final class StagedDump extends StagedGraph {
 
     /** See {@code Graphs.stageDump}. */
     public static StagedDump of(
-            GraphContext context, InputStream dump, List<Attachment> attachments) {
+            GraphContext context, InputStream dump, List<DumpPart> attachments) {
         var input = new DumpLines.Input(dump);
         CommitTimestamp upTo = input.header();
         // commit ids are timestamps, so later commits must get later ones
@@ -149,7 +146,7 @@ public final class StagedDump extends StagedGraph {
         }
     }
 
-    private Attachment attachment(String name) {
+    private DumpPart attachment(String name) {
         return attachments.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
@@ -159,9 +156,7 @@ public final class StagedDump extends StagedGraph {
     /** A key of the new graph, whatever the dump says. */
     private Key key(String part, byte[] suffix) {
         Key prefix =
-                part.equals(DumpWriter.GRAPH)
-                        ? context.keys().from()
-                        : attachment(part).prefix().apply(context.id());
+                part.equals(DumpWriter.GRAPH) ? context.keys().from() : attachment(part).prefix();
         Key key = prefix.with(suffix, 0, suffix.length);
         require(
                 KeyRange.below(prefix).contains(key) && key.tuple().size() > prefix.tuple().size(),

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.archive;
 
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -13,7 +12,7 @@ import java.util.Optional;
 /**
  * The rows of a new graph, which are durable but invisible. Closing it unpublished deletes them.
  */
-public abstract sealed class StagedGraph implements Graphs.Staged permits StagedDump, StagedFork {
+public abstract class StagedGraph implements AutoCloseable {
     final GraphContext context;
     final BulkLoad load;
 

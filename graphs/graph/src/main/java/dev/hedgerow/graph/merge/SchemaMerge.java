@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
+import dev.hedgerow.graph.migration.ThreeWaySchema;
+import dev.hedgerow.graph.migration.ThreeWaySchema.BothChanged;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -13,12 +13,8 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.InterfaceType;
-import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -26,37 +22,14 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Merges the schemas of two branches part by part. Types, properties and constraints have the same
- * number on all branches of a graph, and a number has only one meaning. A part that one side has
- * dropped or converted goes.
- */
+/** Finds the schema that a branch has after a merge, restore, revert or cherry-pick. */
 final class SchemaMerge {
-    private final Schema base;
-    private final Schema ours;
-    private final Schema theirs;
-    private final IntFunction<EntityType> firstVersion;
-    private final Map<Integer, NodeType> nodes = new LinkedHashMap<>();
-
-    private SchemaMerge(
-            Schema base, Schema ours, Schema theirs, IntFunction<EntityType> firstVersion) {
-        this.firstVersion = firstVersion;
-        this.base = base;
-        this.ours = ours;
-        this.theirs = theirs;
-    }
+    private SchemaMerge() {}
 
     /**
      * The schema that a branch has after a merge.
@@ -133,7 +106,7 @@ final class SchemaMerge {
         common.retainAll(known);
         int base = common.stream().mapToInt(version -> version).max().orElseThrow();
         var merge =
-                new SchemaMerge(
+                new ThreeWaySchema(
                         graphContext.rows(base).schema(),
                         target,
                         graphContext.rows(theirs).schema(),
@@ -144,10 +117,12 @@ final class SchemaMerge {
             checkStored(merged);
             checkDeclarations(merged);
             merge.checkInputs(graphContext.history(), merged);
-            known.forEach(
-                    each -> checkDropped(graphContext.rows(each).schema(), merge.ours, merged));
-            before.forEach(
-                    each -> checkDropped(graphContext.rows(each).schema(), merge.theirs, merged));
+            known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, merged));
+            before.forEach(each ->
+                    checkDropped(
+                            graphContext.rows(each).schema(),
+                            graphContext.rows(theirs).schema(),
+                            merged));
             return new Result(target, new RowMapper(merged), true, List.of(ours, theirs));
         } catch (BothChanged e) {
             throw HedgerowException.of(
@@ -191,7 +166,7 @@ final class SchemaMerge {
             return unchanged;
         }
         var merge =
-                new SchemaMerge(
+                new ThreeWaySchema(
                         before,
                         target,
                         graphContext.rows(theirs).schema(),
@@ -246,27 +221,6 @@ final class SchemaMerge {
         return before.version() == after.version()
                 || Schemas.compare(before, after).stream()
                         .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
-    }
-
-    /** Checks that neither side has dropped a property that the other one has converted. */
-    private void checkInputs(SchemaHistory history, Schema merged) {
-        for (TypeRowCodec rows : new RowMapper(merged).all()) {
-            int number = rows.type().number();
-            for (Schema side : List.of(ours, theirs)) {
-                side.find(number).stream()
-                        .flatMap(own ->
-                                new RowConverter(history, side.version(), own, rows.type())
-                                        .droppedInputs().stream())
-                        .filter(input ->
-                                base.find(number)
-                                        .flatMap(old -> old.shape().find(input.number()))
-                                        .isPresent())
-                        .findFirst()
-                        .ifPresent(input -> {
-                            throw new BothChanged(rows.type().name() + "." + input.name());
-                        });
-            }
-        }
     }
 
     /** A type as it was first declared: the base of two branches that both added it. */
@@ -330,212 +284,5 @@ final class SchemaMerge {
                     "changed an edge type with several ends",
                     "apply one schema to both, first to the branch that added an end");
         }
-    }
-
-    /** Both sides changed the same part of the schema in different ways. */
-    private static final class BothChanged extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        BothChanged(String part) {
-            this("changed " + part, "apply one schema to both");
-        }
-
-        BothChanged(String what, String remedy) {
-            super(what + " in the schema: " + remedy, null, false, false);
-        }
-    }
-
-    private Schema merged(int version) {
-        for (NodeType type : all(Schema::nodes, NodeType::number)) {
-            nodes.put(type.number(), node(type.number()));
-        }
-        var edges = new ArrayList<EdgeType>();
-        for (EdgeType type : all(Schema::edges, EdgeType::number)) {
-            edges.add(edge(type.number()));
-        }
-        var names = new ArrayList<String>();
-        nodes.values().forEach(type -> names.add(type.name()));
-        edges.forEach(type -> names.add(type.qualifiedName()));
-        refuseTwice(names, "");
-        return new Schema(
-                version,
-                Math.max(ours.nextNumber(), theirs.nextNumber()),
-                merged(
-                        base.interfaces(),
-                        ours.interfaces(),
-                        theirs.interfaces(),
-                        InterfaceType::name,
-                        "interface "),
-                List.copyOf(nodes.values()),
-                edges);
-    }
-
-    /** The types of our side, then the types that only their side has. */
-    private <T> List<T> all(Function<Schema, List<T>> types, Function<T, Integer> number) {
-        var all = new LinkedHashMap<Integer, T>();
-        types.apply(ours).forEach(type -> all.put(number.apply(type), type));
-        types.apply(theirs).forEach(type -> all.putIfAbsent(number.apply(type), type));
-        return all.values().stream().filter(type -> stays(number.apply(type))).toList();
-    }
-
-    /** A type that one side has dropped goes, unless the other one has changed it. */
-    private boolean stays(int number) {
-        Optional<EntityType> old = base.find(number);
-        if (old.isEmpty() || (ours.find(number).isPresent() && theirs.find(number).isPresent())) {
-            return true;
-        }
-        EntityType kept = ours.find(number).or(() -> theirs.find(number)).orElseThrow();
-        if (!kept.properties().equals(old.get().properties())
-                || !kept.declaredName().equals(old.get().declaredName())) {
-            throw new BothChanged(kept.name());
-        }
-        return false;
-    }
-
-    private NodeType end(EdgeType type, boolean outgoing) {
-        NodeType end = nodes.get(type.end(outgoing).number());
-        if (end == null) {
-            throw new BothChanged(
-                    "%s or its edge type %s".formatted(type.end(outgoing).name(), type.name()));
-        }
-        return end;
-    }
-
-    private NodeType node(int number) {
-        Optional<EntityType> our = ours.find(number);
-        Optional<EntityType> their = theirs.find(number);
-        if (our.isEmpty() || their.isEmpty()) {
-            return (NodeType) our.or(() -> their).orElseThrow();
-        }
-        var a = (NodeType) our.get();
-        var b = (NodeType) their.get();
-        var old = (NodeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
-        return new NodeType(
-                number,
-                pick(old.name(), a.name(), b.name(), a.name()),
-                pick(old.interfaces(), a.interfaces(), b.interfaces(), a.name()),
-                shape(old, a, b),
-                pick(old.annotations(), a.annotations(), b.annotations(), a.name()));
-    }
-
-    private EdgeType edge(int number) {
-        Optional<EntityType> our = ours.find(number);
-        Optional<EntityType> their = theirs.find(number);
-        var a = (EdgeType) our.or(() -> their).orElseThrow();
-        var b = (EdgeType) their.orElse(a);
-        var old = (EdgeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
-        return new EdgeType(
-                number,
-                a.name(),
-                pick(old.declaration(), a.declaration(), b.declaration(), a.name()),
-                end(a, true),
-                end(a, false),
-                pick(old.rules(), a.rules(), b.rules(), a.name()),
-                shape(old, a, b),
-                pick(old.annotations(), a.annotations(), b.annotations(), a.name()));
-    }
-
-    private static RowDefinition shape(EntityType base, EntityType ours, EntityType theirs) {
-        String type = ours.name() + ".";
-        List<Property> properties =
-                merged(
-                        base.properties(),
-                        ours.properties(),
-                        theirs.properties(),
-                        Property::number,
-                        type);
-        refuseTwice(properties.stream().map(Property::name).toList(), type);
-        List<Constraint> constraints = constraints(base, ours, theirs);
-        List<Integer> numbers = properties.stream().map(Property::number).toList();
-        if (!constraints.stream().allMatch(each -> numbers.containsAll(each.properties()))) {
-            throw new BothChanged("a property of %s or its rules".formatted(ours.name()));
-        }
-        var conversions = new HashMap<>(theirs.shape().conversions());
-        conversions.putAll(ours.shape().conversions());
-        return new RowDefinition(
-                properties,
-                ours.key().stream().map(Property::number).toList(),
-                constraints,
-                ours.shape().next().max(theirs.shape().next()),
-                conversions);
-    }
-
-    private static List<Constraint> constraints(
-            EntityType base, EntityType ours, EntityType theirs) {
-        // a relaxed range is a new constraint, so changes of both sides are only visible at the
-        // property
-        for (Property property : ours.properties()) {
-            int number = property.number();
-            var _ =
-                    pick(
-                            ranges(base, number),
-                            ranges(ours, number),
-                            ranges(theirs, number),
-                            ours.name() + "." + property);
-        }
-        List<Constraint> all =
-                merged(
-                        base.constraints(),
-                        ours.constraints(),
-                        theirs.constraints(),
-                        Constraint::number,
-                        ours.name() + ".");
-        // every merge keeps the same one of two rules that both sides added: the entries of the
-        // other one are no longer maintained, so it must not be used again
-        var once = new LinkedHashMap<Constraint, Constraint>();
-        all.forEach(each ->
-                once.merge(each.numbered(0), each, (a, b) -> a.number() < b.number() ? a : b));
-        return List.copyOf(once.values());
-    }
-
-    private static List<Constraint> ranges(EntityType type, int property) {
-        return type.constraints().stream()
-                .filter(each ->
-                        each instanceof Constraint.Range range && range.property() == property)
-                .map(each -> each.numbered(0))
-                .toList();
-    }
-
-    private static void refuseTwice(List<String> names, String type) {
-        for (int i = 0; i < names.size(); i++) {
-            if (names.subList(0, i).contains(names.get(i))) {
-                throw new BothChanged(
-                        "have their own " + type + names.get(i),
-                        "give it another name on one of them with @rename_from");
-            }
-        }
-    }
-
-    private static <T, K> List<T> merged(
-            List<T> base, List<T> ours, List<T> theirs, Function<T, K> key, String what) {
-        Map<K, T> old = byKey(base, key);
-        Map<K, T> our = byKey(ours, key);
-        Map<K, T> their = byKey(theirs, key);
-        var all = new LinkedHashMap<>(our);
-        their.forEach(all::putIfAbsent);
-        var merged = new ArrayList<T>();
-        all.forEach((id, part) -> {
-            @Nullable T picked = pick(old.get(id), our.get(id), their.get(id), what + part);
-            if (picked != null) {
-                merged.add(picked);
-            }
-        });
-        return merged;
-    }
-
-    private static <T, K> Map<K, T> byKey(List<T> parts, Function<T, K> key) {
-        var byKey = new LinkedHashMap<K, T>();
-        parts.forEach(part -> byKey.put(key.apply(part), part));
-        return byKey;
-    }
-
-    private static <T extends @Nullable Object> T pick(T base, T ours, T theirs, String what) {
-        if (Objects.equals(theirs, base) || Objects.equals(theirs, ours)) {
-            return ours;
-        }
-        if (Objects.equals(ours, base)) {
-            return theirs;
-        }
-        throw new BothChanged(what);
     }
 }
