@@ -159,7 +159,7 @@ await step("every view is accessible in both themes and fits a phone", async () 
     };
     for (const [name, [path, text]] of Object.entries(views)) {
         await page.goto(link(path));
-        await page.getByRole("main").getByText(text).first().waitFor();
+        await page.getByRole("main").getByText(text).filter({ visible: true }).first().waitFor();
         await checkView(name);
     }
 });

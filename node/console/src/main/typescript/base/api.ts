@@ -1495,7 +1495,7 @@ export interface SchemaPlan {
 
 /** One step of a migration. */
 export interface SchemaPlanStep {
-    /** Its line in `steps` */
+    /** Its line in the plan */
     step: string;
     /** `checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values, and after a `hard drop` none. */
     category: "additive" | "checked" | "converting" | "soft drop" | "hard drop";

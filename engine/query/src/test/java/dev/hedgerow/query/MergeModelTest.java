@@ -59,6 +59,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -563,7 +564,7 @@ class MergeModelTest {
                 NodeType type = view.schema().node("P").orElseThrow();
                 var stored = new ArrayList<Object>();
                 for (Node node : view.nodes(type)) {
-                    var values = new HashMap<>(node.properties());
+                    Map<String, @Nullable Object> values = new HashMap<>(node.properties());
                     // through an index, if there is one
                     assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
                     values.values().removeIf(Objects::isNull);

@@ -32,9 +32,6 @@ record ModelSchema(int type, boolean textKey, List<Column> columns) {
     /** The value of a conversion that fails. */
     record Failed(Object input) {}
 
-    /** The expression that adds to the value of a property. */
-    private static final String PLUS = "toInteger(%s) + 1 + 0 * %d";
-
     /**
      * @param rule in the schema language, or empty
      * @param source the column that was converted to this one
@@ -181,7 +178,9 @@ record ModelSchema(int type, boolean textKey, List<Column> columns) {
                                     false,
                                     old.required(),
                                     old.rule(),
-                                    Optional.of(PLUS.formatted(old.name(), random.nextInt(3)))));
+                                    Optional.of(
+                                            "toInteger(%s) + 1 + 0 * %d"
+                                                    .formatted(old.name(), random.nextInt(3)))));
             case 11 ->
                     changed.set(
                             at,

@@ -220,20 +220,19 @@ final class NodeIdentity {
                 return true;
             }
             Map<Integer, Object> converted = rows.convert(values(version));
-            List<Map<Integer, @Nullable Object>> firsts = new ArrayList<>();
+            var firsts = new ArrayList<byte[]>();
             for (long branch = 0; branch < branches; branch++) {
                 stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(later)))
                         .reduce((_, older) -> older)
-                        .ifPresent(first ->
-                                firsts.add(TypeRowCodec.elements(first.value().orElseThrow())));
+                        .ifPresent(first -> firsts.add(first.value().orElseThrow()));
             }
             return firsts.isEmpty()
                     ? ifAbsent
                     : firsts.stream().anyMatch(first -> agrees(converted, first));
         }
 
-        private boolean agrees(
-                Map<Integer, Object> converted, Map<Integer, @Nullable Object> stored) {
+        private boolean agrees(Map<Integer, Object> converted, byte[] row) {
+            Map<Integer, @Nullable Object> stored = TypeRowCodec.elements(row);
             return copy.after().properties().stream()
                     .allMatch(property -> {
                         Object ours = converted.get(property.number());

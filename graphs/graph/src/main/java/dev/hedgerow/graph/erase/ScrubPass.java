@@ -255,7 +255,8 @@ final class ScrubPass {
 
     private void rewrite(String what, Version version, Optional<byte[]> value) {
         hasFound = true;
-        long size = version.key().bytes().length + value.map(bytes -> bytes.length).orElse(0);
+        long size =
+                (long) version.key().bytes().length + value.map(bytes -> bytes.length).orElse(0);
         edits.add(what, 1, size, tx -> tx.rewrite(version.with(value)));
     }
 }

@@ -37,7 +37,7 @@ public final class MergeSchemas {
     private final SchemaHistory history;
     private final RowMapper result;
     private final Schema target;
-    private final Map<BranchOverlay, Integer> versions = new IdentityHashMap<>();
+    private final IdentityHashMap<BranchOverlay, Integer> versions = new IdentityHashMap<>();
     private final Map<List<Integer>, RowConverter> converters = new HashMap<>();
     private final Map<Integer, RowRules> rules = new HashMap<>();
     private final Set<Integer> rewritten = new HashSet<>();

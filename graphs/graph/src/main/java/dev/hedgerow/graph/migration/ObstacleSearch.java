@@ -31,7 +31,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -48,7 +47,7 @@ final class ObstacleSearch {
     private final BranchOverlay stored;
     private final RowMapper rows;
     private final long rowsMax;
-    private final Map<SchemaStep, Violations> found = new IdentityHashMap<>();
+    private final IdentityHashMap<SchemaStep, Violations> found = new IdentityHashMap<>();
     private final Set<SchemaStep> skipped = Collections.newSetFromMap(new IdentityHashMap<>());
     private long read;
 

@@ -2806,7 +2806,7 @@ components:
       type: object
       required: [step, category, rows, obstacles, complete]
       properties:
-        step: {type: string, description: "Its line in `steps`"}
+        step: {type: string, description: "Its line in the plan"}
         category: {type: string, enum: [additive, checked, converting, "soft drop", "hard drop"], description: "`checked` and `converting` steps read all rows first. After a `soft drop`, only earlier commits have the values, and after a `hard drop` none."}
         rows: {type: integer, description: "The number of rows that it reads, rewrites or hides"}
         obstacles: {type: integer, description: "The number of problems that prevent it"}

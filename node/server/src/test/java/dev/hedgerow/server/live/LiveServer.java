@@ -234,7 +234,7 @@ final class LiveServer implements AutoCloseable {
         return ask(token, "GET", path, null);
     }
 
-    Answer post(String path, Object body) {
+    Answer post(String path, @Nullable Object body) {
         return ask(token, "POST", path, body);
     }
 

@@ -190,10 +190,11 @@ final class EraseTest {
     @EnumSource
     void G12_killedAtEachOfItsWritesItEndsWithTheDataGone(Subject subject) {
         int write = 0;
-        while (dies(subject, write, false) | dies(subject, write, true)) {
-            write++;
+        for (boolean hasDied = true; hasDied; write++) {
+            hasDied = dies(subject, write, false);
+            hasDied |= dies(subject, write, true);
         }
-        assertThat(write).as("writes of an erasure").isGreaterThan(15);
+        assertThat(write).as("writes of an erasure").isGreaterThan(16);
     }
 
     private boolean dies(Subject subject, int write, boolean afterCommit) {

@@ -99,9 +99,10 @@ public final class StoredVersions implements Store.Versions {
         }
         var silent = new ArrayList<InstanceId>();
         for (InstanceId member : members.others()) {
-            Optional<Answer> answer;
-            while ((answer = ask(member, request)).equals(Optional.of(Answer.RUNNING))) {
+            Optional<Answer> answer = ask(member, request);
+            while (answer.equals(Optional.of(Answer.RUNNING))) {
                 waiting.accept(member.value());
+                answer = ask(member, request);
             }
             if (answer.isEmpty()) {
                 silent.add(member);

@@ -45,7 +45,7 @@ public final class VersionScan {
                 if (!isCommitted(at, loads, CommitTimestamp.MAX)) {
                     continue;
                 }
-                long bytes = here.length + at.value(NO_ROOM, 0);
+                long bytes = (long) here.length + at.value(NO_ROOM, 0);
                 boolean isNewest = previous == null || !StorageFormat.sameKey(here, previous);
                 if (isNewest && !StorageFormat.isDeleted(kind)) {
                     state += bytes;
