@@ -208,8 +208,8 @@ class EvolutionTest {
                     @card(0..1) | @card(1..1) | checked: allow 1..1 outgoing edges of WorksAt at each Person
                     Person -> Company | Company -> Person | checked: remove the ends Person -> Company from WorksAt
                     node Company | edge Likes: Person -> Company @card(1..) node Company | checked: allow 1.. outgoing edges of Likes at each Person
-                    since: Date? | since: DateTime? | converting: convert WorksAt.since: DateTime?, before Date
-                    since: Date? | since: Date? @convert("since + duration(P)") | converting: convert WorksAt.since: Date?, before Date, computed as since + duration(P)
+                    since: Date? | since: DateTime? | converting: convert WorksAt.since: DateTime?, before Date?
+                    since: Date? | since: Date? @convert("since + duration(P)") | converting: convert WorksAt.since: Date?, before Date?, computed as since + duration(P)
                     since: Date? | since: Date? n: I32 @convert("1") | converting: add WorksAt.n: I32, computed as 1
                     @card(0..1) | @multi | converting: give the edges of WorksAt new keys
                     """)
