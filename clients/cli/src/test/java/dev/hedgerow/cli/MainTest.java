@@ -14,10 +14,11 @@ import org.junit.jupiter.api.Test;
 class MainTest {
     private static final Set<String> VERBS =
             Set.of(
-                    "Add", "Back", "Cancel", "Check", "Choose", "Close", "Count", "Create",
-                    "Delete", "Explain", "Export", "Find", "Follow", "Insert", "Let", "List",
-                    "Load", "Merge", "Migrate", "Open", "Pin", "Print", "Read", "Rename", "Return",
-                    "Revoke", "Run", "Serve", "Set", "Show", "Start", "Undo", "Write");
+                    "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
+                    "Delete", "Erase", "Explain", "Export", "Find", "Follow", "Free", "Give",
+                    "Insert", "Let", "List", "Load", "Merge", "Migrate", "Open", "Pin", "Print",
+                    "Read", "Rename", "Return", "Revoke", "Run", "Serve", "Set", "Show", "Start",
+                    "Undo", "Write");
 
     private final AnsweringNode node = new AnsweringNode();
 

@@ -285,6 +285,8 @@ public final class SchemaUseCases {
      */
     public StartedMigration apply(Principal principal, String graph, SchemaRequest requested) {
         Graph open = authorizer.change(principal, "change the schema", graph, requested.branch());
+        // a plan can be made for a tag, but its operation would fail
+        var _ = open.branch(requested.branch());
         if (requested.allowDataLoss()) {
             authorizer.checkErasure(principal, "erase dropped values");
         } else if (!principal.right().includes(AccessLevel.ADMINISTER)) {
