@@ -113,9 +113,7 @@ final class GraphCheck {
         BranchState after = before.with(values, commit.id());
         Counts counts = counts(before, after);
         InvariantViolation.unless(
-                commit.counts().equals(counts)
-                        || (request.act() instanceof Command.Merge
-                                && isRewrite(commit, counts, before, after)),
+                commit.counts().equals(counts),
                 "%s says %s, the model says %s of %s",
                 commit,
                 commit.counts(),
@@ -169,23 +167,6 @@ final class GraphCheck {
                     throw new InvariantViolation(
                             "%s made the commit %s".formatted(request, commit));
         };
-    }
-
-    /**
-     * A merge that brings back a property which its target had dropped writes every person again,
-     * and counts them all as updated.
-     */
-    private static boolean isRewrite(
-            Commit commit, Counts counts, BranchState before, BranchState after) {
-        long kept =
-                before.differences(BranchState.EMPTY).stream()
-                        .filter(key -> key.type().equals(TestSchema.PERSON))
-                        .filter(key -> before.row(key).isPresent() && after.row(key).isPresent())
-                        .count();
-        var byType = new TreeMap<>(counts.byType());
-        Counts.OfType people = byType.getOrDefault(TestSchema.PERSON, new Counts.OfType(0, 0, 0));
-        byType.put(TestSchema.PERSON, new Counts.OfType(people.inserted(), kept, people.deleted()));
-        return commit.counts().equals(new Counts(byType));
     }
 
     private static Counts counts(BranchState before, BranchState after) {
