@@ -97,8 +97,12 @@ class ConversionTest {
     private static void assertNumbers(HedgerowClient client, int rows, int negated) {
         String counts =
                 "MATCH (i:Item) RETURN count(CASE WHEN abs(i.n) = i.id THEN 1 END), count(CASE WHEN i.n < 0 THEN 1 END)";
-        assertThat(client.graph("g").query(Query.of(counts)).rows())
+        // the first query builds the columns of all rows
+        Query query = Query.builder(counts).timeout(PATIENCE).build();
+        long begun = ENVIRONMENT.clock().nanos();
+        assertThat(client.graph("g").query(query).rows())
                 .hasToString("[[%d, %d]]".formatted(rows, negated));
+        System.out.printf("first query: %.1f s%n", (ENVIRONMENT.clock().nanos() - begun) / 1e9);
     }
 
     @Test
