@@ -29,6 +29,11 @@ public interface EntitySet {
         return scan();
     }
 
+    /** The entity with an {@code id()}, if it is in this set, and perhaps others. */
+    default Cursor numbered(long id) {
+        return scan();
+    }
+
     /** Whether a {@link #seek} with a range of this property needs no scan. */
     default boolean isIndexed(String property) {
         return false;

@@ -57,6 +57,16 @@ public interface GraphData {
     /** The text that identifies a relationship in every version of the graph. */
     String relationshipId(long relationship);
 
+    /** The value of {@code id()}: below 2^53, and unique among the nodes of this version. */
+    default long numericNodeId(long node) {
+        return node;
+    }
+
+    /** The value of {@code id()} for a relationship; see {@link #numericNodeId}. */
+    default long numericRelationshipId(long relationship) {
+        return relationship;
+    }
+
     /**
      * A hash of the rough sizes of all types. Versions of one schema that have the same one can
      * share their plans.

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import java.util.List;
 import java.util.Set;
 
 /** The labels, relationship types and property names of a graph, to find misspelt names. */
@@ -15,6 +16,11 @@ public interface GraphVocabulary {
     Set<String> nodeProperties(String label);
 
     Set<String> relationshipProperties(String type);
+
+    /** The indexes and constraints. */
+    default List<SchemaRule> rules() {
+        return List.of();
+    }
 
     /** The vocabulary of a graph without a schema. */
     GraphVocabulary OPEN =

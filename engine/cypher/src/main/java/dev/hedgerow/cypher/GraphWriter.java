@@ -31,6 +31,20 @@ public interface GraphWriter {
 
     long createRelationship(String type, long source, long target, Map<String, Object> properties);
 
+    /**
+     * Creates the node of a {@code MERGE} whose pattern is this node alone. A graph without keys
+     * derives its id from the pattern, so that two branches create the same node.
+     */
+    default long mergeNode(Set<String> labels, Map<String, Object> properties) {
+        return createNode(labels, properties);
+    }
+
+    /** Creates a relationship of a {@code MERGE}; see {@link #mergeNode}. */
+    default long mergeRelationship(
+            String type, long source, long target, Map<String, Object> properties) {
+        return createRelationship(type, source, target, properties);
+    }
+
     /** Replaces all properties of a node. */
     void setNodeProperties(long node, Map<String, Object> properties);
 

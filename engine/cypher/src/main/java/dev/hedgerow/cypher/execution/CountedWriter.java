@@ -75,6 +75,21 @@ final class CountedWriter implements GraphWriter {
     }
 
     @Override
+    public long mergeNode(Set<String> labels, Map<String, Object> properties) {
+        long node = writer.mergeNode(labels, properties);
+        count(nodes, node, properties);
+        return node;
+    }
+
+    @Override
+    public long mergeRelationship(
+            String type, long source, long target, Map<String, Object> properties) {
+        long relationship = writer.mergeRelationship(type, source, target, properties);
+        count(relationships, relationship, properties);
+        return relationship;
+    }
+
+    @Override
     public void setNodeProperties(long node, Map<String, Object> properties) {
         writer.setNodeProperties(node, properties);
         count(nodes, node, properties);

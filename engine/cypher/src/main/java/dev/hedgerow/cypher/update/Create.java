@@ -36,6 +36,7 @@ public record Create(Creation creation) implements Step {
                 input,
                 carried.plus(execution.slots(reads())),
                 execution,
-                Changes.each(execution, (batch, row) -> creation.apply(execution, batch, row)));
+                Changes.each(
+                        execution, (batch, row) -> creation.apply(execution, batch, row, false)));
     }
 }

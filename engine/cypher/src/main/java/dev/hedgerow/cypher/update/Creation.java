@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.update;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -10,6 +11,7 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,14 +62,18 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
         return SlotBits.of(slots);
     }
 
-    void apply(Execution execution, Batch batch, int row) {
+    /**
+     * @param isMerge whether a {@code MERGE} has not found the pattern
+     */
+    void apply(Execution execution, Batch batch, int row, boolean isMerge) {
+        GraphWriter writer = execution.writer();
         for (Node node : nodes) {
+            Map<String, Object> properties =
+                    PropertyMaps.of(node.properties(), execution, batch, row);
             batch.entities(node.slot().index())[row] =
-                    execution
-                            .writer()
-                            .createNode(
-                                    node.labels(),
-                                    PropertyMaps.of(node.properties(), execution, batch, row));
+                    isMerge && relationships.isEmpty()
+                            ? writer.mergeNode(node.labels(), properties)
+                            : writer.createNode(node.labels(), properties);
         }
         for (Relationship relationship : relationships) {
             long source = batch.entities(relationship.source().index())[row];
@@ -77,15 +83,14 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
                         "A relationship of the type %s needs two nodes, but one is null."
                                 .formatted(relationship.type()));
             }
+            Map<String, Object> properties =
+                    PropertyMaps.of(relationship.properties(), execution, batch, row);
             batch.entities(relationship.slot().index())[row] =
-                    execution
-                            .writer()
-                            .createRelationship(
-                                    relationship.type(),
-                                    source,
-                                    target,
-                                    PropertyMaps.of(
-                                            relationship.properties(), execution, batch, row));
+                    isMerge
+                            ? writer.mergeRelationship(
+                                    relationship.type(), source, target, properties)
+                            : writer.createRelationship(
+                                    relationship.type(), source, target, properties);
         }
     }
 }

@@ -129,7 +129,7 @@ public record Merge(
             }
             List<PropertyChange> changes = step.onMatch();
             if (merged.size() == first) {
-                step.creation().apply(execution, batch, row);
+                step.creation().apply(execution, batch, row, true);
                 merged.add(batch, row);
                 changes = step.onCreate();
             }

@@ -1,0 +1,50 @@
+package dev.hedgerow.cypher;
+
+import java.util.List;
+
+/**
+ * An index or a constraint, as {@code CREATE INDEX} declares and {@code SHOW INDEXES} lists it.
+ *
+ * @param name unique in its schema; empty in a command that leaves the choice to the database
+ * @param isOfNodes whether {@code label} is a label, or else a relationship type
+ * @param propertyType for {@link Kind#PROPERTY_TYPE}, such as {@code LIST<STRING NOT NULL>}; else
+ *     empty
+ */
+public record SchemaRule(
+        String name,
+        Kind kind,
+        boolean isOfNodes,
+        String label,
+        List<String> properties,
+        String propertyType) {
+    public SchemaRule {
+        properties = List.copyOf(properties);
+    }
+
+    /** What a rule does. */
+    public enum Kind {
+        RANGE_INDEX,
+        TEXT_INDEX,
+        POINT_INDEX,
+        UNIQUENESS,
+        KEY,
+        EXISTENCE,
+        PROPERTY_TYPE;
+
+        public boolean isIndex() {
+            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX;
+        }
+    }
+
+    /** A statement that changes the schema or the catalog. The engine only parses it. */
+    public sealed interface Command {
+        /** {@code CREATE INDEX} or {@code CREATE CONSTRAINT}. */
+        record Create(SchemaRule rule, boolean ifNotExists) implements Command {}
+
+        /** {@code DROP INDEX} or {@code DROP CONSTRAINT}. */
+        record Drop(String name, boolean isIndex, boolean ifExists) implements Command {}
+
+        /** {@code CREATE DATABASE}. */
+        record CreateDatabase(String name, boolean ifNotExists) implements Command {}
+    }
+}
