@@ -1,16 +1,21 @@
 package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.parser.CypherParser;
+import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner;
+import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
+import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -79,8 +84,9 @@ public final class Cypher {
                         environment.clock(),
                         environment.clock().deadline(PREPARATION),
                         Long.MAX_VALUE);
-        Query query = CypherParser.parse("RETURN " + expression + "\nAS value", budget);
-        if (query.parts().size() != 1
+        if (!(CypherParser.parse("RETURN " + expression + "\nAS value", budget)
+                        instanceof Query query)
+                || query.parts().size() != 1
                 || query.parts().getFirst().clauses().size() != 1
                 || !(query.parts().getFirst().clauses().getFirst()
                         instanceof Clause.Return(Projection only))
@@ -152,11 +158,18 @@ public final class Cypher {
         account.reserve(treeBytes);
         try {
             QueryMode.Text parts = QueryMode.of(text);
-            Query query = CypherParser.parse(parts.query(), budget);
-            QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
+            Statement statement = CypherParser.parse(parts.query(), budget);
+            if (statement instanceof Definition definition) {
+                return new PreparedQuery(
+                        Planned.NOTHING, definition, UsedNames.NONE, parts.mode(), environment);
+            }
+            var query = (Query) statement;
+            UsedNames names = QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
             return new PreparedQuery(
                     QueryPlanner.plan(
                             query, new Statistics(graph, blanks, budget), procedures, budget),
+                    null,
+                    names,
                     parts.mode(),
                     environment);
         } catch (StackOverflowError _) {

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The labels, relationship types and property names of a graph, to find misspelt names. */
 public interface GraphVocabulary {
@@ -17,7 +18,21 @@ public interface GraphVocabulary {
 
     Set<String> relationshipProperties(String type);
 
-    /** The indexes and constraints. */
+    /** The properties of all nodes. */
+    default Set<String> nodeProperties() {
+        var all = new TreeSet<String>();
+        labels().forEach(each -> all.addAll(nodeProperties(each)));
+        return all;
+    }
+
+    /** The properties of all relationships. */
+    default Set<String> relationshipProperties() {
+        var all = new TreeSet<String>();
+        relationshipTypes().forEach(each -> all.addAll(relationshipProperties(each)));
+        return all;
+    }
+
+    /** The declared indexes and constraints. */
     default List<SchemaRule> rules() {
         return List.of();
     }

@@ -24,6 +24,11 @@ public final class NodeValue {
         return graph.nodeId(number);
     }
 
+    /** The value of {@code id()}. */
+    public long numericId() {
+        return graph.numericNodeId(number);
+    }
+
     public Set<String> labels() {
         return graph.labels(number);
     }

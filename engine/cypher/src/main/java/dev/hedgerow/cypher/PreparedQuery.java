@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.ArgumentRow;
 import dev.hedgerow.cypher.execution.Batch;
@@ -10,13 +11,16 @@ import dev.hedgerow.cypher.execution.Profile;
 import dev.hedgerow.cypher.execution.QueryPlan.Column;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
+import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.kernel.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,29 +29,130 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreparedQuery {
     private final Planned planned;
+    private final @Nullable Definition definition;
+    private final UsedNames names;
     private final QueryMode mode;
     private final Environment environment;
 
-    PreparedQuery(Planned planned, QueryMode mode, Environment environment) {
+    /** What a statement does when it runs. */
+    public enum Type {
+        READ,
+        /** It changes the graph and has no columns. */
+        WRITE,
+        READ_WRITE,
+        /** It is a {@link #command}. */
+        SCHEMA
+    }
+
+    /**
+     * The changes of a run, counted as Neo4j does: an assignment counts also if the value stays.
+     */
+    public record Counters(
+            long nodesCreated,
+            long nodesDeleted,
+            long relationshipsCreated,
+            long relationshipsDeleted,
+            long propertiesSet,
+            long labelsAdded,
+            long labelsRemoved) {
+        public static final Counters NONE = new Counters(0, 0, 0, 0, 0, 0, 0);
+
+        public Counters plus(Counters other) {
+            return new Counters(
+                    nodesCreated + other.nodesCreated,
+                    nodesDeleted + other.nodesDeleted,
+                    relationshipsCreated + other.relationshipsCreated,
+                    relationshipsDeleted + other.relationshipsDeleted,
+                    propertiesSet + other.propertiesSet,
+                    labelsAdded + other.labelsAdded,
+                    labelsRemoved + other.labelsRemoved);
+        }
+    }
+
+    /**
+     * What a run reports besides its rows.
+     *
+     * @param peakBytes the memory for rows and lists that the query kept at one time, about
+     * @param plan of {@code EXPLAIN} and {@code PROFILE}, with the {@link #columns}; else empty
+     */
+    public record Summary(long peakBytes, Counters counters, List<List<@Nullable Object>> plan) {}
+
+    /** A name that the query reads and an open graph does not have. Line and column start at 1. */
+    public record Warning(Kind kind, String message, int line, int column) {
+        /** What the name stands for. */
+        public enum Kind {
+            LABEL,
+            RELATIONSHIP_TYPE,
+            PROPERTY
+        }
+    }
+
+    PreparedQuery(
+            Planned planned,
+            @Nullable Definition definition,
+            UsedNames names,
+            QueryMode mode,
+            Environment environment) {
         this.planned = planned;
+        this.definition = definition;
+        this.names = names;
         this.mode = mode;
         this.environment = environment;
     }
 
-    /** The names of the columns. */
+    /** The names of the columns of {@link #run}. */
     public List<String> columns() {
-        return mode == QueryMode.RUN
-                ? planned.plan().columns().stream().map(Column::name).toList()
-                : PlanTable.columns(mode == QueryMode.PROFILE);
+        return mode == QueryMode.RUN ? resultColumns() : PlanTable.columns(isProfiled());
     }
 
-    /** Whether the query changes the graph. */
+    /** The names of the query's own columns, also after {@code EXPLAIN} and {@code PROFILE}. */
+    public List<String> resultColumns() {
+        return planned.plan().columns().stream().map(Column::name).toList();
+    }
+
+    public boolean isExplained() {
+        return mode == QueryMode.EXPLAIN;
+    }
+
+    public boolean isProfiled() {
+        return mode == QueryMode.PROFILE;
+    }
+
+    /** Whether the statement changes the graph, its schema or the catalog. */
     public boolean isUpdate() {
-        return mode != QueryMode.EXPLAIN && planned.plan().isUpdate();
+        return !isExplained() && type() != Type.READ;
+    }
+
+    /** The type of the statement, which {@code EXPLAIN} does not change. */
+    public Type type() {
+        if (definition != null) {
+            return Type.SCHEMA;
+        }
+        if (!planned.plan().isUpdate()) {
+            return Type.READ;
+        }
+        return planned.plan().columns().isEmpty() ? Type.WRITE : Type.READ_WRITE;
     }
 
     /**
-     * Runs the query.
+     * The command that the caller has to execute instead of running the statement.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if a parameter is no name
+     */
+    public Optional<SchemaRule.Command> command(
+            Map<String, ? extends @Nullable Object> parameters) {
+        return definition == null || isExplained()
+                ? Optional.empty()
+                : Optional.of(definition.bind(parameters));
+    }
+
+    /** The first few names that the query reads and a version of an open graph lacks. */
+    public List<Warning> warnings(GraphVocabulary vocabulary) {
+        return names.unknownTo(vocabulary);
+    }
+
+    /**
+     * Runs the query. After {@code EXPLAIN} or {@code PROFILE}, the rows are those of its plan.
      *
      * @param parameters values of the types that {@link GraphData} names
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for a value that an operation
@@ -71,9 +176,27 @@ public final class PreparedQuery {
             Map<String, @Nullable Object> parameters,
             QueryLimits limits,
             RowSink sink) {
-        if (mode == QueryMode.EXPLAIN) {
-            sendAll(PlanTable.rows(planned.plan(), null), sink);
-            return 0;
+        Summary summary =
+                execute(graph, parameters, limits, mode == QueryMode.RUN ? sink : _ -> true);
+        sendAll(summary.plan(), sink);
+        return summary.peakBytes();
+    }
+
+    /**
+     * Like {@link #run}, but the sink always gets the query's own rows, and the summary its plan.
+     */
+    public Summary execute(
+            GraphData graph,
+            Map<String, @Nullable Object> parameters,
+            QueryLimits limits,
+            RowSink sink) {
+        if (isExplained()) {
+            return new Summary(0, Counters.NONE, plan());
+        }
+        if (definition != null) {
+            throw CypherError.UNSUPPORTED_COMMAND.at(
+                    Position.START,
+                    "Commands for indexes, constraints and databases are not supported here.");
         }
         var budget =
                 new Budget(
@@ -85,16 +208,19 @@ public final class PreparedQuery {
         var context = new CallContext(budget, environment.clock(), environment.random());
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         var execution = new Execution(graph, parameters, context, planned.layout());
-        if (mode == QueryMode.PROFILE) {
-            var profile = new Profile(environment.clock());
+        Profile profile = isProfiled() ? new Profile(environment.clock()) : null;
+        if (profile != null) {
             execution.profile(profile);
-            execute(execution, _ -> true);
-            sendAll(PlanTable.rows(planned.plan(), profile), sink);
-        } else {
-            execute(execution, sink);
         }
-        budget.close();
-        return budget.peak();
+        try {
+            execute(execution, sink);
+        } finally {
+            budget.close();
+        }
+        return new Summary(
+                budget.peak(),
+                execution.counters(),
+                profile == null ? List.of() : PlanTable.rows(planned.plan(), profile));
     }
 
     /** The plan in rows: the name of a step, indented in subqueries, and its details. */

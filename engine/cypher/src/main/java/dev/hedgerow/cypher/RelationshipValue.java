@@ -23,6 +23,11 @@ public final class RelationshipValue {
         return graph.relationshipId(number);
     }
 
+    /** The value of {@code id()}. */
+    public long numericId() {
+        return graph.numericRelationshipId(number);
+    }
+
     public String type() {
         return graph.type(number);
     }

@@ -31,6 +31,16 @@ public record SchemaRule(
         EXISTENCE,
         PROPERTY_TYPE;
 
+        /** The name of the index implementation in {@code SHOW INDEXES}; empty without an index. */
+        public String provider() {
+            return switch (this) {
+                case RANGE_INDEX, UNIQUENESS, KEY -> "range-1.0";
+                case TEXT_INDEX -> "text-2.0";
+                case POINT_INDEX -> "point-1.0";
+                case EXISTENCE, PROPERTY_TYPE -> "";
+            };
+        }
+
         public boolean isIndex() {
             return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX;
         }

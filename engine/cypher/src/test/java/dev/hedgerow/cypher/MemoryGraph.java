@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A graph without a schema, for tests: any node has any labels and properties. */
@@ -17,6 +19,7 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     private final Map<Long, Node> nodes = new LinkedHashMap<>();
     private final Map<Long, Relationship> relationships = new LinkedHashMap<>();
     private final Map<Long, String> deletedRelationships = new LinkedHashMap<>();
+    private final List<SchemaRule> rules = new ArrayList<>();
     private long next;
 
     private record Node(Set<String> labels, Map<String, Object> properties, List<Long> links) {}
@@ -46,7 +49,52 @@ public final class MemoryGraph implements GraphData, GraphWriter {
 
     @Override
     public GraphVocabulary vocabulary() {
-        return GraphVocabulary.OPEN;
+        return new GraphVocabulary() {
+            @Override
+            public boolean isClosed() {
+                return false;
+            }
+
+            @Override
+            public Set<String> labels() {
+                return names(nodes.values().stream().map(Node::labels));
+            }
+
+            @Override
+            public Set<String> relationshipTypes() {
+                return names(relationships.values().stream().map(each -> Set.of(each.type)));
+            }
+
+            @Override
+            public Set<String> nodeProperties(String label) {
+                return names(
+                        nodes.values().stream()
+                                .filter(each -> each.labels.contains(label))
+                                .map(each -> each.properties.keySet()));
+            }
+
+            @Override
+            public Set<String> relationshipProperties(String type) {
+                return names(
+                        relationships.values().stream()
+                                .filter(each -> each.type.equals(type))
+                                .map(each -> each.properties.keySet()));
+            }
+
+            @Override
+            public List<SchemaRule> rules() {
+                return rules;
+            }
+        };
+    }
+
+    private static Set<String> names(Stream<Set<String>> sets) {
+        return sets.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Lists a rule in the vocabulary. Nothing enforces it. */
+    public void declare(SchemaRule rule) {
+        rules.add(rule);
     }
 
     @Override

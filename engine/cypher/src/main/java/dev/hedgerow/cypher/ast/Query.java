@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param distinct whether equal rows of different parts are returned once
  */
-public record Query(List<Part> parts, boolean distinct) {
+public record Query(List<Part> parts, boolean distinct) implements Statement {
     public Query {
         parts = List.copyOf(parts);
     }

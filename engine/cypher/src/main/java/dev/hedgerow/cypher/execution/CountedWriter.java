@@ -1,17 +1,20 @@
 package dev.hedgerow.cypher.execution;
 
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Counts the changes of a query against its limits. Every change stays in memory until the query is
- * committed.
+ * Counts the changes of a query, for its summary and against its limits. Every change stays in
+ * memory until the query is committed.
  */
-final class CountedWriter implements GraphWriter {
+public final class CountedWriter implements GraphWriter {
     /**
      * Bytes of a changed entity without its properties: its key, its place in maps, and its row.
      */
@@ -24,9 +27,18 @@ final class CountedWriter implements GraphWriter {
     private final Map<Long, Long> nodes = new HashMap<>();
     private final Map<Long, Long> relationships = new HashMap<>();
 
+    private final GraphData graph;
+    private final Set<Long> deletedNodes = new HashSet<>();
+    private final Set<Long> deletedRelationships = new HashSet<>();
     private long changes;
+    private long nodesCreated;
+    private long relationshipsCreated;
+    private long propertiesSet;
+    private long labelsAdded;
+    private long labelsRemoved;
 
-    CountedWriter(GraphWriter writer, Budget budget) {
+    CountedWriter(GraphData graph, GraphWriter writer, Budget budget) {
+        this.graph = graph;
         this.writer = writer;
         this.budget = budget;
     }
@@ -34,6 +46,42 @@ final class CountedWriter implements GraphWriter {
     /** How many changes have been made. */
     long changes() {
         return changes;
+    }
+
+    Counters counters() {
+        return new Counters(
+                nodesCreated,
+                deletedNodes.size(),
+                relationshipsCreated,
+                deletedRelationships.size(),
+                propertiesSet,
+                labelsAdded,
+                labelsRemoved);
+    }
+
+    /** Counts assignments and removals, which a new map of all properties does not show. */
+    public void countProperties(int count) {
+        propertiesSet += count;
+    }
+
+    /** Whether this run has deleted the node. */
+    public boolean isDeleted(long node) {
+        return deletedNodes.contains(node);
+    }
+
+    private long createdNode(long node, Set<String> labels, Map<String, Object> properties) {
+        nodesCreated++;
+        labelsAdded += labels.size();
+        propertiesSet += properties.size();
+        count(nodes, node, properties);
+        return node;
+    }
+
+    private long createdRelationship(long relationship, Map<String, Object> properties) {
+        relationshipsCreated++;
+        propertiesSet += properties.size();
+        count(relationships, relationship, properties);
+        return relationship;
     }
 
     private void change() {
@@ -61,32 +109,26 @@ final class CountedWriter implements GraphWriter {
 
     @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
-        long node = writer.createNode(labels, properties);
-        count(nodes, node, properties);
-        return node;
+        return createdNode(writer.createNode(labels, properties), labels, properties);
     }
 
     @Override
     public long createRelationship(
             String type, long source, long target, Map<String, Object> properties) {
-        long relationship = writer.createRelationship(type, source, target, properties);
-        count(relationships, relationship, properties);
-        return relationship;
+        return createdRelationship(
+                writer.createRelationship(type, source, target, properties), properties);
     }
 
     @Override
     public long mergeNode(Set<String> labels, Map<String, Object> properties) {
-        long node = writer.mergeNode(labels, properties);
-        count(nodes, node, properties);
-        return node;
+        return createdNode(writer.mergeNode(labels, properties), labels, properties);
     }
 
     @Override
     public long mergeRelationship(
             String type, long source, long target, Map<String, Object> properties) {
-        long relationship = writer.mergeRelationship(type, source, target, properties);
-        count(relationships, relationship, properties);
-        return relationship;
+        return createdRelationship(
+                writer.mergeRelationship(type, source, target, properties), properties);
     }
 
     @Override
@@ -104,24 +146,30 @@ final class CountedWriter implements GraphWriter {
     @Override
     public void addLabels(long node, Set<String> labels) {
         change();
+        int before = graph.labels(node).size();
         writer.addLabels(node, labels);
+        labelsAdded += graph.labels(node).size() - before;
     }
 
     @Override
     public void removeLabels(long node, Set<String> labels) {
         change();
+        int before = graph.labels(node).size();
         writer.removeLabels(node, labels);
+        labelsRemoved += before - graph.labels(node).size();
     }
 
     @Override
     public void deleteNode(long node) {
         writer.deleteNode(node);
+        deletedNodes.add(node);
         count(nodes, node, Map.of());
     }
 
     @Override
     public void deleteRelationship(long relationship) {
         writer.deleteRelationship(relationship);
+        deletedRelationships.add(relationship);
         count(relationships, relationship, Map.of());
     }
 }

@@ -4,7 +4,7 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
-import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.RegularExpressions;
@@ -150,16 +150,20 @@ public final class Execution {
     }
 
     /** The changes of the graph, which count as memory; fails for a read-only graph. */
-    public GraphWriter writer() {
+    public CountedWriter writer() {
         if (writer == null) {
             writer =
                     graph.writer()
-                            .map(changes -> new CountedWriter(changes, budget()))
+                            .map(changes -> new CountedWriter(graph, changes, budget()))
                             .orElseThrow(() ->
                                     CypherError.UNSUPPORTED.of(
                                             "This graph cannot be changed with Cypher. Use 'mutate' or 'load'."));
         }
         return writer;
+    }
+
+    public Counters counters() {
+        return writer == null ? Counters.NONE : writer.counters();
     }
 
     /** Grows with each change of the graph, so that what was read before can be known as stale. */

@@ -21,8 +21,15 @@ final class EntityFunctions {
                 "The id of a node or relationship.",
                 (_, a) -> id(a[0]));
         registry.add(
+                "id(element: NODE | RELATIONSHIP): INTEGER",
+                "A number below 2^53 that identifies the element among those of its kind. Prefer `elementId`.",
+                (_, a) ->
+                        a[0] instanceof NodeValue node
+                                ? node.numericId()
+                                : relationship("id", a[0]).numericId());
+        registry.add(
                 "labels(node: NODE): LIST",
-                "The type of the node and its interfaces.",
+                "The labels; with a schema, the type of the node and its interfaces.",
                 (_, a) -> labels(a[0]));
         registry.add(
                 "type(relationship: RELATIONSHIP): STRING",

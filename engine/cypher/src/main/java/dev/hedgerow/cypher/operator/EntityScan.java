@@ -51,6 +51,14 @@ public record EntityScan(
      */
     public static final String IDENTITY = "<identity>";
 
+    /** Stands for {@code id()} of the entity. */
+    public static final String NUMBER = "<id>";
+
+    /** Whether a bound's property is one of those that find a single entity. */
+    public static boolean isIdentity(String property) {
+        return property.equals(IDENTITY) || property.equals(NUMBER);
+    }
+
     /**
      * A bound on a property, with a value that the input row gives.
      *
@@ -208,6 +216,12 @@ public record EntityScan(
         }
 
         private Cursor seek(Map<String, ValueRange> ranges) {
+            ValueRange number = ranges.get(NUMBER);
+            if (number != null) {
+                return number.point() instanceof Number id
+                        ? entities.numbered(id.longValue())
+                        : Cursor.EMPTY;
+            }
             ValueRange identity = ranges.get(IDENTITY);
             if (identity != null) {
                 return switch (identity.point()) {

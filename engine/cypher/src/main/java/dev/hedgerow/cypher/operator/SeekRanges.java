@@ -87,8 +87,7 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
                 return new Alternative(ranges, null, List.of());
             }
             boolean isList = bound.kind() == RangeKind.IN;
-            if (bound.property().equals(EntityScan.IDENTITY)
-                    && (!isList || value instanceof List)) {
+            if (EntityScan.isIdentity(bound.property()) && (!isList || value instanceof List)) {
                 // no index is narrower
                 return new Alternative(
                         Map.of(),

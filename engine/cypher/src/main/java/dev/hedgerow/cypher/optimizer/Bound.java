@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A sargable predicate (Selinger et al., SIGMOD 1979): it confines one property to ranges, given a
  * value that does not depend on the property's entity.
  *
- * @param property or {@link EntityScan#IDENTITY}
+ * @param property or one of the names in angle brackets that {@link EntityScan} defines
  * @param unless the bound says nothing where this is true, as in {@code $x IS NULL OR n.p = $x}
  */
 public record Bound(
@@ -40,7 +40,7 @@ public record Bound(
     private static final Literal TRUE = new Literal(true);
 
     boolean isIdentity() {
-        return property.equals(EntityScan.IDENTITY);
+        return EntityScan.isIdentity(property);
     }
 
     /**
@@ -291,10 +291,8 @@ public record Bound(
         if (!isIndependent(bound, variable)) {
             return;
         }
-        String property =
-                isEquality && isIdentity(access, variable)
-                        ? EntityScan.IDENTITY
-                        : property(access, variable);
+        String identity = isEquality ? identity(access, variable) : null;
+        String property = identity != null ? identity : property(access, variable);
         if (property != null) {
             bounds.add(new Bound(property, kind, bound, unless));
         } else if (isEquality
@@ -321,25 +319,29 @@ public record Bound(
                 List.of(variable, ReferencedVariables.ALL, ReferencedVariables.RANDOM));
     }
 
-    private static boolean isIdentity(Expression access, String variable) {
-        return switch (access) {
-            case Variable(String name, _) -> name.equals(variable);
-            case FunctionCall(String name, _, List<Expression> arguments, _) ->
-                    name.equalsIgnoreCase("elementId")
-                            && arguments.getFirst() instanceof Variable entity
-                            && entity.name().equals(variable);
-            default -> false;
-        };
+    /**
+     * What stands for the property if an expression identifies the entity of a variable, or null.
+     */
+    private static @Nullable String identity(Expression access, String variable) {
+        List<Expression> entity = List.of(new Variable(variable, Position.START));
+        if (access instanceof FunctionCall call && call.arguments().equals(entity)) {
+            return switch (call.name()) {
+                case "elementid" -> EntityScan.IDENTITY;
+                case "id" -> EntityScan.NUMBER;
+                default -> null;
+            };
+        }
+        return entity.contains(access) ? EntityScan.IDENTITY : null;
     }
 
     /** The property of a variable that an expression reads, or null. */
     static @Nullable String property(Expression access, String variable) {
         return switch (access) {
             case PropertyAccess(Variable(String name, _), String property, _)
-                    when name.equals(variable) && !property.equals(EntityScan.IDENTITY) ->
+                    when name.equals(variable) && !property.startsWith("<") ->
                     property;
             case Subscript(Variable(String name, _), Literal(String property), _)
-                    when name.equals(variable) && !property.equals(EntityScan.IDENTITY) ->
+                    when name.equals(variable) && !property.startsWith("<") ->
                     property;
             default -> null;
         };

@@ -82,7 +82,7 @@ final class TotalPredicates {
             case Variable _ -> true;
             case PropertyAccess(Variable(String name, _), _, _) -> isEntity.test(name);
             case FunctionCall(String name, _, List<Expression> arguments, _)
-                    when name.equalsIgnoreCase("elementId")
+                    when (name.equals("elementid") || name.equals("id"))
                             && arguments.getFirst() instanceof Variable entity ->
                     isEntity.test(entity.name());
             case FunctionCall(String name, _, List<Expression> arguments, _)

@@ -2,7 +2,7 @@ package dev.hedgerow.cypher.parser;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
-import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +16,6 @@ import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Lexer;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.QueryWithLocalDefinitionsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StatementContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StatementsContext;
 
@@ -37,13 +36,17 @@ public final class CypherParser {
     private CypherParser() {}
 
     /**
-     * Reads one query.
+     * Reads one statement.
      *
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID with the place of the error;
      *     DEADLINE_EXCEEDED
      */
-    public static Query parse(String text, Budget budget) {
-        return new ClauseBuilder(budget).query(query(text, budget));
+    public static Statement parse(String text, Budget budget) {
+        StatementContext statement = statement(text, budget);
+        var clauses = new ClauseBuilder(budget);
+        return statement.command() == null
+                ? clauses.query(statement.queryWithLocalDefinitions())
+                : new DefinitionBuilder(clauses.expressions()).definition(statement.command());
     }
 
     /** The names of the parameters in a text, in their order. The text can have errors. */
@@ -61,20 +64,14 @@ public final class CypherParser {
         return List.copyOf(names);
     }
 
-    private static QueryWithLocalDefinitionsContext query(String text, Budget budget) {
+    private static StatementContext statement(String text, Budget budget) {
         CommonTokenStream tokens = tokens(text, budget);
         checkTokens(tokens);
         StatementsContext tree = tree(tokens, budget);
         if (tree.statement().size() != 1) {
             throw CypherError.UNEXPECTED_SYNTAX.at(Position.START, "Send one statement at a time.");
         }
-        StatementContext statement = tree.statement(0);
-        if (statement.queryWithLocalDefinitions() == null) {
-            throw CypherError.UNSUPPORTED.at(
-                    SourcePositions.of(statement),
-                    "Administration commands are not supported. Indexes and constraints are part of the schema: see 'hedgerow schema apply'.");
-        }
-        return statement.queryWithLocalDefinitions();
+        return tree.statement(0);
     }
 
     private static CommonTokenStream tokens(String text, Budget budget) {

@@ -242,7 +242,7 @@ final class MatchPlanner {
                         || alternatives.stream()
                                 .flatMap(List::stream)
                                 .anyMatch(each ->
-                                        each.property().equals(EntityScan.IDENTITY)
+                                        EntityScan.isIdentity(each.property())
                                                 || entities.isIndexed(each.property())));
     }
 

@@ -48,7 +48,13 @@ public final class QueryPlanner {
     private final ExpressionCompiler expressions;
 
     /** A plan with what an execution has to provide for it. */
-    public record Planned(QueryPlan plan, PlanLayout layout) {}
+    public record Planned(QueryPlan plan, PlanLayout layout) {
+        /** The plan of a statement that the engine does not run. */
+        public static final Planned NOTHING =
+                new Planned(
+                        new QueryPlan(List.of(), false, List.of()),
+                        new PlanLayout(List.of(), List.of(), 0, 0, 0));
+    }
 
     private QueryPlanner(Statistics statistics, Procedures procedures, Budget budget) {
         this.context = new PlanContext(statistics, procedures, budget);

@@ -58,11 +58,8 @@ public interface Procedures {
     }
 
     private static Collection<String> properties(GraphVocabulary vocabulary) {
-        var names = new TreeSet<String>();
-        vocabulary.labels().forEach(each -> names.addAll(vocabulary.nodeProperties(each)));
-        vocabulary
-                .relationshipTypes()
-                .forEach(each -> names.addAll(vocabulary.relationshipProperties(each)));
+        var names = new TreeSet<>(vocabulary.nodeProperties());
+        names.addAll(vocabulary.relationshipProperties());
         return names;
     }
 }

@@ -27,7 +27,6 @@ import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionTree;
-import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.List;
@@ -106,9 +105,9 @@ final class ExpressionAnalyzer {
                     checkTruth(operand, variables);
                 }
             }
-            case LabelPredicate(Expression target, var labels, Position position) -> {
+            case LabelPredicate(Expression target, var labels, _) -> {
                 check(target, variables);
-                names.checkLabels(labels, type(target, variables), position);
+                names.checkLabels(labels, type(target, variables));
             }
             case CaseExpression cases -> cases(cases, variables);
             case FunctionCall call -> functions.check(call, variables);
@@ -175,7 +174,7 @@ final class ExpressionAnalyzer {
                     property.position(),
                     "A %s has no properties; take an element first.".formatted(type));
         }
-        names.checkProperty(property, type);
+        names.checkProperty(property.property(), type, property.position());
     }
 
     private void binary(BinaryOperation operation, Variables variables) {

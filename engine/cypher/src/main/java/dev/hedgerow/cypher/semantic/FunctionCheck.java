@@ -29,7 +29,6 @@ final class FunctionCheck {
 
     private static final Map<String, String> EQUIVALENTS =
             Map.of(
-                    "id", "elementId",
                     "exists", "IS NOT NULL",
                     "rels", "relationships",
                     "count_star", "count(*)",

@@ -2,105 +2,79 @@ package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
-import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.semantic.UsedNames.Use;
 import dev.hedgerow.kernel.SpellingSuggester;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Compares labels, relationship types and property names with the schema of the graph. */
+/**
+ * Compares labels, relationship types and property names with the schema of the graph. For an open
+ * graph it only collects them.
+ */
 final class NameCheck {
     private final GraphVocabulary vocabulary;
-    private @Nullable Set<String> nodeProperties;
-    private @Nullable Set<String> relationshipProperties;
+    private final Map<List<Object>, Set<String>> known = new HashMap<>();
+    private final Set<Use> uses = new LinkedHashSet<>();
+    private final Set<String> written = new HashSet<>();
 
     NameCheck(GraphVocabulary vocabulary) {
         this.vocabulary = vocabulary;
     }
 
     /** Checks the names of a condition on a value of the type. */
-    void checkLabels(LabelExpression labels, StaticType type, Position position) {
-        if (!vocabulary.isClosed()) {
-            return;
-        }
-        if (type == StaticType.NODE) {
-            check("label", labels, vocabulary.labels());
-        } else if (type == StaticType.RELATIONSHIP || type == StaticType.RELATIONSHIPS) {
-            check("relationship type", labels, vocabulary.relationshipTypes());
-        } else {
-            var all = new TreeSet<>(vocabulary.labels());
-            all.addAll(vocabulary.relationshipTypes());
-            check("label", labels, all);
-        }
-    }
-
-    private static void check(String kind, LabelExpression labels, Set<String> known) {
+    void checkLabels(LabelExpression labels, StaticType type) {
         labels.names()
-                .filter(each -> !known.contains(each.name()))
-                .findFirst()
-                .ifPresent(each -> {
-                    throw unknown(
-                            "The %s '%s' does not exist",
-                            kind, each.name(), known, each.position());
-                });
+                .forEach(each -> check(new Use(each.name(), false, owner(type), each.position())));
     }
 
-    private static RuntimeException unknown(
-            String sentence, String kind, String name, Set<String> known, Position position) {
-        String fix = SpellingSuggester.fix(name, known);
-        String message = sentence.formatted(kind, name) + (fix.isEmpty() ? "" : "; " + fix);
-        boolean looksMisspelt = fix.endsWith("?");
-        return CypherError.UNKNOWN_NAME.at(
-                position,
-                looksMisspelt ? message : message + ". To add it, use 'hedgerow schema apply'.");
-    }
-
-    /** Checks a property of a node or relationship. */
-    void checkProperty(PropertyAccess property, StaticType type) {
-        if (vocabulary.isClosed()) {
-            checkProperty(property.property(), type, property.position());
+    /** Checks that at least one type of the graph has the property, if it is one of an entity. */
+    void checkProperty(String name, StaticType type, Position position) {
+        if (owner(type) != StaticType.ANY) {
+            check(new Use(name, true, owner(type), position));
         }
     }
 
-    /** Checks that at least one type of the graph has the property. */
-    void checkProperty(String name, StaticType type, Position position) {
+    /** Records a name that the query can add to an open graph. */
+    void addWritten(String name) {
+        written.add(name);
+    }
+
+    UsedNames used() {
+        return new UsedNames(uses.stream().filter(each -> !written.contains(each.name())).toList());
+    }
+
+    private static StaticType owner(StaticType type) {
+        return switch (type) {
+            case NODE -> type;
+            case RELATIONSHIP, RELATIONSHIPS -> StaticType.RELATIONSHIP;
+            default -> StaticType.ANY;
+        };
+    }
+
+    private void check(Use use) {
         if (!vocabulary.isClosed()) {
+            uses.add(use);
             return;
         }
-        Set<String> known =
-                switch (type) {
-                    case NODE -> nodeProperties();
-                    case RELATIONSHIP, RELATIONSHIPS -> relationshipProperties();
-                    default -> Set.of(name);
-                };
-        if (!known.contains(name)) {
-            throw unknown(
-                    "No %s has the property '%s'",
-                    type == StaticType.NODE ? "node" : "relationship", name, known, position);
+        Set<String> names =
+                known.computeIfAbsent(
+                        List.of(use.isProperty(), use.owner()),
+                        _ -> UsedNames.known(use, vocabulary));
+        if (!names.contains(use.name())) {
+            String fix = SpellingSuggester.fix(use.name(), names);
+            String message = UsedNames.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
+            boolean looksMisspelt = fix.endsWith("?");
+            throw CypherError.UNKNOWN_NAME.at(
+                    use.position(),
+                    looksMisspelt
+                            ? message
+                            : message + ". To add it, use 'hedgerow schema apply'.");
         }
-    }
-
-    private Set<String> nodeProperties() {
-        if (nodeProperties == null) {
-            nodeProperties = all(vocabulary.labels(), vocabulary::nodeProperties);
-        }
-        return nodeProperties;
-    }
-
-    private Set<String> relationshipProperties() {
-        if (relationshipProperties == null) {
-            relationshipProperties =
-                    all(vocabulary.relationshipTypes(), vocabulary::relationshipProperties);
-        }
-        return relationshipProperties;
-    }
-
-    private static Set<String> all(Set<String> types, Function<String, Set<String>> properties) {
-        var all = new TreeSet<String>();
-        types.forEach(each -> all.addAll(properties.apply(each)));
-        return all;
     }
 }

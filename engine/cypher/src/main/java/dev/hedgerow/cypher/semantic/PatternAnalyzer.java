@@ -82,7 +82,7 @@ final class PatternAnalyzer {
     }
 
     private void contents(NodePattern node, Variables variables) {
-        labels(node.labels(), StaticType.NODE, node.position());
+        labels(node.labels(), StaticType.NODE);
         properties(node.properties(), StaticType.NODE, variables, node.position());
         refuseParameter(node.properties(), node.position());
         expressions.checkCondition(node.where(), variables);
@@ -90,7 +90,7 @@ final class PatternAnalyzer {
 
     private void contents(RelationshipPattern relationship, Variables variables) {
         Position position = relationship.position();
-        labels(relationship.types(), StaticType.RELATIONSHIP, position);
+        labels(relationship.types(), StaticType.RELATIONSHIP);
         properties(relationship.properties(), StaticType.RELATIONSHIP, variables, position);
         refuseParameter(relationship.properties(), position);
         Variables inner = variables;
@@ -101,9 +101,9 @@ final class PatternAnalyzer {
         expressions.checkCondition(relationship.where(), inner);
     }
 
-    private void labels(@Nullable LabelExpression labels, StaticType type, Position position) {
+    private void labels(@Nullable LabelExpression labels, StaticType type) {
         if (labels != null) {
-            names.checkLabels(labels, type, position);
+            names.checkLabels(labels, type);
         }
     }
 
@@ -161,9 +161,11 @@ final class PatternAnalyzer {
         for (Pattern pattern : patterns) {
             for (NodePattern node : pattern.nodes()) {
                 createdNode(pattern, node, variables, merge);
+                addWritten(node.labels(), node.properties());
             }
             for (RelationshipPattern relationship : pattern.relationships()) {
                 createdRelationship(relationship, variables, merge);
+                addWritten(relationship.types(), relationship.properties());
             }
             pattern.nodes().forEach(node -> variables.put(node.variable(), StaticType.NODE));
             for (RelationshipPattern each : pattern.relationships()) {
@@ -172,6 +174,15 @@ final class PatternAnalyzer {
             if (pattern.path() != null) {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }
+        }
+    }
+
+    private void addWritten(@Nullable LabelExpression labels, @Nullable Expression properties) {
+        if (labels != null) {
+            labels.names().forEach(each -> names.addWritten(each.name()));
+        }
+        if (properties instanceof MapLiteral map) {
+            map.entries().keySet().forEach(names::addWritten);
         }
     }
 
@@ -184,7 +195,7 @@ final class PatternAnalyzer {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     node.position(), "The labels of a new node cannot use |, ! or %.");
         }
-        labels(node.labels(), StaticType.NODE, node.position());
+        labels(node.labels(), StaticType.NODE);
         properties(node.properties(), StaticType.NODE, variables, node.position());
         if (variables.contains(node.variable())) {
             boolean changed = node.labels() != null || node.properties() != null;
@@ -222,7 +233,7 @@ final class PatternAnalyzer {
         if (merge) {
             refuseParameter(relationship.properties(), position);
         }
-        labels(relationship.types(), StaticType.RELATIONSHIP, position);
+        labels(relationship.types(), StaticType.RELATIONSHIP);
         properties(relationship.properties(), StaticType.RELATIONSHIP, variables, position);
     }
 }

@@ -17,13 +17,14 @@ import java.util.function.Function;
 
 /** Checks queries and the order and variables of their clauses. */
 public final class QueryAnalyzer {
+    private final NameCheck names;
     private final PatternAnalyzer patterns;
     private final ExpressionAnalyzer expressions;
     private final ProjectionAnalyzer projections;
     private final ProcedureCheck procedures;
 
     private QueryAnalyzer(GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
-        var names = new NameCheck(vocabulary);
+        this.names = new NameCheck(vocabulary);
         this.expressions = new ExpressionAnalyzer(this, names, budget);
         this.patterns = new PatternAnalyzer(expressions, names);
         this.projections = new ProjectionAnalyzer(expressions);
@@ -36,10 +37,11 @@ public final class QueryAnalyzer {
      * @param budget its deadline is the one for the check
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for the first error
      */
-    public static void check(
+    public static UsedNames check(
             Query query, GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
+        return analyzer.names.used();
     }
 
     PatternAnalyzer patterns() {
@@ -220,6 +222,7 @@ public final class QueryAnalyzer {
         switch (item) {
             case Clause.SetItem.Assignments(var assignments) -> {
                 for (Clause.SetItem.Assignment each : assignments) {
+                    names.addWritten(each.target().property());
                     expressions.check(each.target(), variables);
                     expressions.check(each.value(), variables);
                 }
@@ -228,7 +231,10 @@ public final class QueryAnalyzer {
                 variables.type(target);
                 expressions.check(value, variables);
             }
-            case Clause.SetItem.Labels(var target, _) -> variables.type(target);
+            case Clause.SetItem.Labels(var target, var labels) -> {
+                variables.type(target);
+                labels.forEach(names::addWritten);
+            }
         }
     }
 

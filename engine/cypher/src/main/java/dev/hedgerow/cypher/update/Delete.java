@@ -75,6 +75,7 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
         relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
         NeighbourCursor cursor =
                 execution.graph().relationships(_ -> true).neighbours(Direction.BOTH);
+        nodes.removeIf(each -> execution.writer().isDeleted(each.number()));
         for (NodeValue node : nodes) {
             List<Long> connected = relationships(cursor, node.number());
             if (!detach && !connected.isEmpty()) {

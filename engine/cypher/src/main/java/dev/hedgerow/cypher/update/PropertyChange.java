@@ -7,9 +7,11 @@ import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A change of properties or labels of one entity, from {@code SET} or {@code REMOVE}. */
 public sealed interface PropertyChange {
@@ -55,15 +57,12 @@ public sealed interface PropertyChange {
         }
         switch (this) {
             case Assignments(_, List<String> names, List<CompiledExpression> values) -> {
-                var properties = PropertyMaps.copy(execution.graph(), entity);
+                var assigned = new LinkedHashMap<String, @Nullable Object>();
                 for (int i = 0; i < names.size(); i++) {
-                    PropertyMaps.put(
-                            execution,
-                            properties,
-                            names.get(i),
-                            values.get(i).evaluator().value(execution, batch, row));
+                    assigned.put(
+                            names.get(i), values.get(i).evaluator().value(execution, batch, row));
                 }
-                PropertyMaps.write(execution, entity, properties);
+                PropertyMaps.set(execution, entity, assigned, false);
             }
             case AllProperties(_, CompiledExpression value, boolean replace) -> {
                 Object map = value.evaluator().value(execution, batch, row);
@@ -73,13 +72,7 @@ public sealed interface PropertyChange {
                             "SET needs a map, but %s is null. Use coalesce(…, {})."
                                     .formatted(value.text()));
                 }
-                var properties = PropertyMaps.copy(execution.graph(), entity);
-                var added = Properties.all(map);
-                if (replace) {
-                    properties.clear();
-                }
-                added.forEach((name, each) -> PropertyMaps.put(execution, properties, name, each));
-                PropertyMaps.write(execution, entity, properties);
+                PropertyMaps.set(execution, entity, Properties.all(map), replace);
             }
             case Labels(_, Set<String> labels, boolean add) -> {
                 if (!(entity instanceof NodeValue node)) {

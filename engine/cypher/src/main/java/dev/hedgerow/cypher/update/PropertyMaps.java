@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Properties that a statement writes. */
-final class PropertyMaps {
+public final class PropertyMaps {
     private PropertyMaps() {}
 
     /** The properties of an entity to create; null values are absent. */
@@ -25,15 +25,43 @@ final class PropertyMaps {
             @Nullable CompiledExpression expression, Execution execution, Batch batch, int row) {
         Object value =
                 expression == null ? null : expression.evaluator().value(execution, batch, row);
+        return stored(execution, value == null ? Map.of() : Properties.all(value));
+    }
+
+    /** The entries of a map as properties, without those that are null. */
+    public static Map<String, Object> stored(
+            Execution execution, Map<String, ? extends @Nullable Object> map) {
         var properties = new LinkedHashMap<String, Object>();
-        if (value != null) {
-            Properties.all(value).forEach((name, each) -> put(execution, properties, name, each));
-        }
+        map.forEach((name, each) -> put(execution, properties, name, each));
         return properties;
     }
 
+    /**
+     * Sets properties of an entity; null removes one.
+     *
+     * @param replace whether all other properties are removed
+     */
+    public static void set(
+            Execution execution,
+            Object entity,
+            Map<String, ? extends @Nullable Object> assigned,
+            boolean replace) {
+        Map<String, Object> properties = copy(execution.graph(), entity);
+        int count = properties.size();
+        if (replace) {
+            properties.keySet().retainAll(assigned.keySet());
+        }
+        count -= properties.size();
+        for (Map.Entry<String, ? extends @Nullable Object> each : assigned.entrySet()) {
+            count += each.getValue() != null || properties.containsKey(each.getKey()) ? 1 : 0;
+            put(execution, properties, each.getKey(), each.getValue());
+        }
+        write(execution, entity, properties);
+        execution.writer().countProperties(count);
+    }
+
     /** Sets a property; null removes it. */
-    static void put(
+    private static void put(
             Execution execution,
             Map<String, Object> properties,
             String name,
@@ -62,7 +90,7 @@ final class PropertyMaps {
     }
 
     /** The present properties of an entity, to be changed. */
-    static Map<String, Object> copy(GraphData graph, Object entity) {
+    private static Map<String, Object> copy(GraphData graph, Object entity) {
         return new LinkedHashMap<>(
                 switch (entity) {
                     case NodeValue node -> graph.nodeProperties(node.number());
@@ -73,7 +101,7 @@ final class PropertyMaps {
     }
 
     /** Writes all properties of an entity. */
-    static void write(Execution execution, Object entity, Map<String, Object> properties) {
+    private static void write(Execution execution, Object entity, Map<String, Object> properties) {
         switch (entity) {
             case NodeValue node -> execution.writer().setNodeProperties(node.number(), properties);
             case RelationshipValue relationship ->

@@ -164,7 +164,8 @@ public record CypherType(List<Member> members, boolean nullable) {
                 : members.stream().anyMatch(each -> each.accepts(value, budget));
     }
 
-    private boolean contains(CypherType other) {
+    /** Whether every value of the other type has this one. */
+    public boolean contains(CypherType other) {
         return (nullable || !other.nullable)
                 && other.members.stream()
                         .allMatch(inner -> members.stream().anyMatch(each -> each.contains(inner)));

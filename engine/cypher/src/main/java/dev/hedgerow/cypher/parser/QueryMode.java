@@ -1,5 +1,6 @@
-package dev.hedgerow.cypher;
+package dev.hedgerow.cypher.parser;
 
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Whether a query returns its result, its plan ({@code EXPLAIN}) or its measured plan ({@code
  * PROFILE}). The first word of its text decides.
  */
-enum QueryMode {
+public enum QueryMode {
     /** Its result. */
     RUN,
     /** Its plan; it does not run. */
@@ -33,16 +34,23 @@ enum QueryMode {
     /** Options that choose among Neo4j's planners and runtimes. None of them changes a result. */
     private static final Map<String, Set<String>> OPTIONS =
             Map.of(
-                    "runtime", Set.of("slotted", "pipelined", "parallel", "interpreted", "legacy"),
-                    "planner", Set.of("cost", "idp", "dp"),
-                    "replan", Set.of("default", "force", "skip"),
-                    "expressionengine", Set.of("default", "interpreted", "compiled"),
-                    "operatorengine", Set.of("default", "interpreted", "compiled"));
+                    "runtime",
+                    Set.of("slotted", "pipelined", "parallel", "interpreted", "legacy"),
+                    "planner",
+                    Set.of("cost", "idp", "dp"),
+                    "parallelruntimesupport",
+                    Set.of("all", "disabled"),
+                    "replan",
+                    Set.of("default", "force", "skip"),
+                    "expressionengine",
+                    Set.of("default", "interpreted", "compiled"),
+                    "operatorengine",
+                    Set.of("default", "interpreted", "compiled"));
 
     /** A query text with spaces instead of its prefixes, so that positions stay. */
-    record Text(QueryMode mode, String query) {}
+    public record Text(QueryMode mode, String query) {}
 
-    static Text of(String text) {
+    public static Text of(String text) {
         QueryMode mode = RUN;
         boolean hasOptions = false;
         var query = new StringBuilder(text);

@@ -1,17 +1,17 @@
-package dev.hedgerow.cypher;
+package dev.hedgerow.cypher.join;
 
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Skips the relationships whose other end is not among some nodes. */
-final class FilteredNeighbours implements NeighbourCursor {
+public final class FilteredNeighbours implements NeighbourCursor {
     private static final int PAGE = 64;
 
     private final NeighbourCursor all;
     private final NodeSet others;
 
-    FilteredNeighbours(NeighbourCursor all, NodeSet others) {
+    public FilteredNeighbours(NeighbourCursor all, NodeSet others) {
         this.all = all;
         this.others = others;
     }

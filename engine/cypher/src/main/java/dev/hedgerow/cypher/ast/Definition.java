@@ -1,0 +1,52 @@
+package dev.hedgerow.cypher.ast;
+
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.cypher.SchemaRule.Command;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command of the data definition language.
+ *
+ * @param command with an empty name, if a parameter gives the name
+ * @param name that parameter
+ */
+public record Definition(Command command, Expression.@Nullable Parameter name)
+        implements Statement {
+    /**
+     * The command with its name.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if the parameter is no name
+     */
+    public Command bind(Map<String, ? extends @Nullable Object> parameters) {
+        if (name == null) {
+            return command;
+        }
+        if (!parameters.containsKey(name.name())) {
+            throw CypherError.MISSING_PARAMETER.at(
+                    name.position(), "The parameter $%s has no value.".formatted(name.name()));
+        }
+        if (!(parameters.get(name.name()) instanceof String text) || text.isEmpty()) {
+            throw CypherError.INVALID_ARGUMENT_VALUE.at(
+                    name.position(),
+                    "The parameter $%s is a name, so it must be a string that is not empty."
+                            .formatted(name.name()));
+        }
+        return switch (command) {
+            case Command.Create(SchemaRule rule, boolean ifNotExists) ->
+                    new Command.Create(
+                            new SchemaRule(
+                                    text,
+                                    rule.kind(),
+                                    rule.isOfNodes(),
+                                    rule.label(),
+                                    rule.properties(),
+                                    rule.propertyType()),
+                            ifNotExists);
+            case Command.Drop drop -> new Command.Drop(text, drop.isIndex(), drop.ifExists());
+            case Command.CreateDatabase create ->
+                    new Command.CreateDatabase(text, create.ifNotExists());
+        };
+    }
+}

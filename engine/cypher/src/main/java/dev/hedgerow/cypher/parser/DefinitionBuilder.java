@@ -1,0 +1,257 @@
+package dev.hedgerow.cypher.parser;
+
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.cypher.SchemaRule.Command;
+import dev.hedgerow.cypher.SchemaRule.Kind;
+import dev.hedgerow.cypher.ast.Definition;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.MapLiteral;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
+import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.value.CypherType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.Nullable;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandNameExpressionContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandNodePatternContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandOptionsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandRelPatternContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ConstraintIsUniqueContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ConstraintKeyContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ConstraintTypeContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ConstraintTypedContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateCommandContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateConstraintContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateDatabaseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndexContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndex_Context;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropConstraintContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropIndexContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyListContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WaitClauseContext;
+
+/** Builds the commands for indexes, constraints and databases. */
+final class DefinitionBuilder {
+    private final ExpressionBuilder expressions;
+
+    DefinitionBuilder(ExpressionBuilder expressions) {
+        this.expressions = expressions;
+    }
+
+    Definition definition(CommandContext context) {
+        if (context.useClause() != null) {
+            throw SourcePositions.unsupported(context.useClause(), "The request names the graph.");
+        }
+        CreateCommandContext create = context.createCommand();
+        if (create != null && create.REPLACE() != null) {
+            throw SourcePositions.unsupported(create, "Write IF NOT EXISTS instead of OR REPLACE.");
+        }
+        ParserRuleContext verb = context.getRuleContext(ParserRuleContext.class, 0);
+        return switch (verb.getRuleContext(ParserRuleContext.class, 0)) {
+            case CreateIndexContext index -> index(index);
+            case CreateConstraintContext constraint -> constraint(constraint);
+            case CreateDatabaseContext database -> database(database);
+            case DropIndexContext drop ->
+                    drop(drop.commandNameExpression(), true, drop.IF() != null);
+            case DropConstraintContext drop ->
+                    drop(drop.commandNameExpression(), false, drop.IF() != null);
+            // the text can have a password, so the message does not quote it
+            case null, default ->
+                    throw CypherError.UNSUPPORTED_COMMAND.at(
+                            SourcePositions.of(context),
+                            "This administration command is not supported. Manage graphs and tokens with the command line or REST.");
+        };
+    }
+
+    private static Definition drop(
+            CommandNameExpressionContext name, boolean isIndex, boolean ifExists) {
+        return new Definition(new Command.Drop(written(name), isIndex, ifExists), parameter(name));
+    }
+
+    private Definition index(CreateIndexContext context) {
+        CreateIndex_Context index = context.createIndex_();
+        if (index == null) {
+            throw CypherError.UNSUPPORTED.at(
+                    SourcePositions.of(context),
+                    context.LOOKUP() != null
+                            ? "Lookup indexes are not supported. Labels and relationship types are always indexed."
+                            : "Full-text and vector indexes are not supported. Use CONTAINS or vector.similarity.cosine in a scan.");
+        }
+        Kind kind =
+                context.TEXT() != null
+                        ? Kind.TEXT_INDEX
+                        : context.POINT() != null ? Kind.POINT_INDEX : Kind.RANGE_INDEX;
+        checkOptions(index.commandOptions(), kind);
+        SchemaRule rule = rule(index, kind, index.propertyList(), "");
+        return new Definition(
+                new Command.Create(rule, index.IF() != null),
+                parameter(index.commandNameExpression()));
+    }
+
+    private Definition constraint(CreateConstraintContext context) {
+        ConstraintTypeContext type = context.constraintType();
+        Kind kind =
+                switch (type) {
+                    case ConstraintIsUniqueContext _ -> Kind.UNIQUENESS;
+                    case ConstraintKeyContext _ -> Kind.KEY;
+                    case ConstraintTypedContext _ -> Kind.PROPERTY_TYPE;
+                    default -> Kind.EXISTENCE;
+                };
+        boolean saysNode = type.getToken(Cypher25Parser.NODE, 0) != null;
+        boolean saysRelationship =
+                type.getToken(Cypher25Parser.REL, 0) != null
+                        || type.getToken(Cypher25Parser.RELATIONSHIP, 0) != null;
+        if (context.commandNodePattern() != null ? saysRelationship : saysNode) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    SourcePositions.of(type),
+                    "NODE needs a node pattern, and RELATIONSHIP a relationship pattern.");
+        }
+        checkOptions(context.commandOptions(), kind);
+        SchemaRule rule =
+                rule(
+                        context,
+                        kind,
+                        type.getRuleContext(PropertyListContext.class, 0),
+                        type instanceof ConstraintTypedContext typed
+                                ? propertyType(typed.type())
+                                : "");
+        return new Definition(
+                new Command.Create(rule, context.IF() != null),
+                parameter(context.commandNameExpression()));
+    }
+
+    private static String propertyType(TypeContext context) {
+        CypherType type = TypeBuilder.type(context);
+        if (!type.nullable()
+                || type.members().isEmpty()
+                || !CypherType.PROPERTY_VALUE.contains(type)) {
+            throw CypherError.INVALID_ARGUMENT_TYPE.at(
+                    SourcePositions.of(context),
+                    "%s is not a type of properties. Use a simple type without NOT NULL, or LIST<… NOT NULL>."
+                            .formatted(type));
+        }
+        return type.toString();
+    }
+
+    /**
+     * @param context has the name and the pattern
+     */
+    private static SchemaRule rule(
+            ParserRuleContext context, Kind kind, PropertyListContext list, String type) {
+        CommandNodePatternContext node = context.getRuleContext(CommandNodePatternContext.class, 0);
+        CommandRelPatternContext relationship =
+                context.getRuleContext(CommandRelPatternContext.class, 0);
+        String variable =
+                ExpressionBuilder.name(node != null ? node.variable() : relationship.variable());
+        ParserRuleContext accesses =
+                list.enclosedPropertyList() != null ? list.enclosedPropertyList() : list;
+        for (VariableContext each : accesses.getRuleContexts(VariableContext.class)) {
+            if (!ExpressionBuilder.name(each).equals(variable)) {
+                throw CypherError.UNDEFINED_VARIABLE.at(
+                        SourcePositions.of(each),
+                        "The variable '%s' is not defined."
+                                .formatted(ExpressionBuilder.name(each)));
+            }
+        }
+        List<String> properties =
+                accesses.getRuleContexts(PropertyContext.class).stream()
+                        .map(each -> ExpressionBuilder.name(each.propertyKeyName()))
+                        .toList();
+        boolean mayBeComposite =
+                kind == Kind.RANGE_INDEX || kind == Kind.UNIQUENESS || kind == Kind.KEY;
+        if (mayBeComposite
+                ? Set.copyOf(properties).size() < properties.size()
+                : properties.size() > 1) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    SourcePositions.of(list),
+                    mayBeComposite
+                            ? "Name each property once."
+                            : "This kind of index or constraint has one property.");
+        }
+        return new SchemaRule(
+                written(context.getRuleContext(CommandNameExpressionContext.class, 0)),
+                kind,
+                node != null,
+                ExpressionBuilder.name(
+                        node != null
+                                ? node.labelType().symbolicNameString()
+                                : relationship.relType().symbolicNameString()),
+                properties,
+                type);
+    }
+
+    /** Accepts the options that say what holds anyway, as the output of {@code SHOW} has them. */
+    private void checkOptions(@Nullable CommandOptionsContext context, Kind kind) {
+        if (context == null) {
+            return;
+        }
+        MapContext map = context.mapOrParameter().map();
+        Map<String, Expression> defaults =
+                Map.of(
+                        "indexconfig",
+                        new MapLiteral(Map.of()),
+                        "indexprovider",
+                        new Literal(kind.provider()));
+        if (map == null
+                || !expressions.map(map).entries().entrySet().stream()
+                        .allMatch(each ->
+                                each.getValue()
+                                        .equals(defaults.get(Keywords.lower(each.getKey()))))) {
+            throw SourcePositions.unsupported(context, "Indexes have no options. Remove them.");
+        }
+    }
+
+    /** The command returns when the database exists, which satisfies both WAIT and NOWAIT. */
+    private static Definition database(CreateDatabaseContext context) {
+        for (ParserRuleContext part : context.getRuleContexts(ParserRuleContext.class)) {
+            if (!(part instanceof SymbolicAliasNameOrParameterContext
+                    || part instanceof WaitClauseContext)) {
+                throw CypherError.UNSUPPORTED_COMMAND.at(
+                        SourcePositions.of(part),
+                        "CREATE DATABASE supports only a name, IF NOT EXISTS and WAIT.");
+            }
+        }
+        SymbolicAliasNameOrParameterContext name = context.symbolicAliasNameOrParameter();
+        boolean ifNotExists = context.IF() != null;
+        if (name.parameter() != null) {
+            return new Definition(
+                    new Command.CreateDatabase("", ifNotExists),
+                    ExpressionBuilder.parameter(name.parameter()));
+        }
+        String text =
+                name.symbolicAliasName().symbolicNameString().stream()
+                        .map(ExpressionBuilder::name)
+                        .collect(Collectors.joining("."));
+        return new Definition(new Command.CreateDatabase(text, ifNotExists), null);
+    }
+
+    private static String written(@Nullable CommandNameExpressionContext name) {
+        if (name == null || name.parameter() != null) {
+            return "";
+        }
+        String text = ExpressionBuilder.name(name.symbolicNameString());
+        if (text.isEmpty()) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    SourcePositions.of(name), "A name cannot be empty.");
+        }
+        return text;
+    }
+
+    private static @Nullable Parameter parameter(@Nullable CommandNameExpressionContext name) {
+        return name == null || name.parameter() == null
+                ? null
+                : ExpressionBuilder.parameter(name.parameter());
+    }
+}
