@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MergeConflict(
         String id,
+        Kind kind,
         EntityKey entity,
         Optional<String> property,
         Side base,
@@ -27,6 +28,19 @@ public record MergeConflict(
         String problem) {
     /** The maximum number of conflicts that a merge or one page of a preview lists. */
     public static final int LISTED_MAX = 1_000;
+
+    /** What the two branches have done. */
+    public enum Kind {
+        /** Both gave a property another value. */
+        PROPERTY,
+        /** One deleted the entity, and the other changed it or added an edge to it. */
+        DELETED_AND_CHANGED,
+        /**
+         * One wrote to a type or property that the other dropped, converted back, or gave a new
+         * key.
+         */
+        DROPPED_AND_CHANGED
+    }
 
     /**
      * One side of a conflict.

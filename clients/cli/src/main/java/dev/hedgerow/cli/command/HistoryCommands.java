@@ -6,12 +6,14 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.GraphClient.Pick;
+import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -240,7 +242,11 @@ public final class HistoryCommands {
                         session, type + key, "its edges from all history, permanently")) {
             return 1;
         }
-        return OperationCommands.watch(
-                session, session.node().graphs().erase(graph, type, key).id());
+        String id = session.node().graphs().erase(graph, type, key).id();
+        int code = OperationCommands.watch(session, id);
+        // a script must not take a misspelt key for a completed erasure
+        return code == 0 && OperationOutputs.foundNothing(session.node().operations().show(id))
+                ? Failure.NOT_FOUND.kind().exitCode()
+                : code;
     }
 }

@@ -32,6 +32,15 @@ public final class OperationOutputs {
         }
     }
 
+    /** Whether an operation is an erasure that has found no row. */
+    public static boolean foundNothing(Operation erasure) {
+        return erasure.output() != null && isEmpty(JsonOutput.MAPPER.valueToTree(erasure.output()));
+    }
+
+    private static boolean isEmpty(JsonNode report) {
+        return report.path("removed").path("row versions").asLong(0) == 0;
+    }
+
     private static void printErasure(Terminal terminal, JsonNode report) {
         Table table =
                 Table.of(
@@ -49,7 +58,7 @@ public final class OperationOutputs {
                         .collect(Collectors.joining(", "));
         table.row("files of", members.isEmpty() ? "this server" : members);
         table.print(terminal);
-        if (report.path("removed").path("row versions").asLong(0) == 0) {
+        if (isEmpty(report)) {
             terminal.out()
                     .println(
                             "NO ROW WAS FOUND: it never existed, or was removed before. Check the name and the key.");

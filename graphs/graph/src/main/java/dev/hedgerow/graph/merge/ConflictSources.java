@@ -30,6 +30,7 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                 complete.add(
                         new MergeConflict(
                                 conflict.id(),
+                                conflict.kind(),
                                 conflict.entity(),
                                 conflict.property(),
                                 conflict.base().with(base(origins, each, part)),

@@ -131,6 +131,7 @@ final class KeptEdges {
         return new ConflictRow(
                 new MergeConflict(
                         conflict.id(),
+                        conflict.kind(),
                         conflict.entity(),
                         conflict.property(),
                         conflict.base(),

@@ -233,10 +233,17 @@ final class MergeDecisions implements AutoCloseable {
             if (after != null && KeptEdges.isDeletedOnOneSide(sides.base(), versions)) {
                 keptNodes.add(type.type(), row.key(), BranchOverlay.TOMBSTONE);
             }
-            if (!Objects.equals(versions.ours(), after) || (rewrites && stored.isPresent())) {
+            if (!Objects.equals(versions.ours(), after)
+                    || (rewrites && isStale(type, stored, after))) {
                 add(row, stored.isPresent(), after, byTarget);
             }
         }
+    }
+
+    /** Whether the merged schema would read other values from a stored row than it must have. */
+    private static boolean isStale(
+            LoadedType type, Optional<Entry> stored, @Nullable Map<Integer, Object> after) {
+        return stored.filter(row -> !type.rows().decode(row.value()).equals(after)).isPresent();
     }
 
     private static SortedLookup lookup(BranchOverlay branchOverlay, LoadedType type) {

@@ -190,6 +190,7 @@ final class ThreeWayMerge {
                             new ConflictRow(
                                     new MergeConflict(
                                             id,
+                                            MergeConflict.Kind.DROPPED_AND_CHANGED,
                                             key,
                                             write.property().map(Property::name),
                                             side.apply(row.base()),
@@ -300,6 +301,7 @@ final class ThreeWayMerge {
         return new ConflictRow(
                 new MergeConflict(
                         key + "." + property.name(),
+                        MergeConflict.Kind.PROPERTY,
                         key,
                         Optional.of(property.name()),
                         shown(base),
@@ -364,6 +366,7 @@ final class ThreeWayMerge {
         return new ConflictRow(
                 new MergeConflict(
                         key.toString(),
+                        MergeConflict.Kind.DELETED_AND_CHANGED,
                         key,
                         Optional.empty(),
                         Side.of(

@@ -138,8 +138,7 @@ public final class MergeSchemas {
     }
 
     /**
-     * Whether every row of the type is written, because the stored rows are not right for the
-     * result.
+     * Whether stored rows of the type can be wrong for the result, although no side changed them.
      */
     public boolean isRewritten(int type) {
         return rewritten.contains(type);

@@ -346,6 +346,36 @@ final class ErasureTest {
     }
 
     @Test
+    void erasureThatWaitsForASchemaChangeOfItsGraphHoldsUpNoOtherGraph() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            String schema = "node P { id: I64 @key  n: I64 %s }";
+            create(
+                    server,
+                    schema.formatted(""),
+                    "UNWIND range(1, 40000) AS i CREATE (:P {id: i, n: i})");
+            ok(server.post("/v1/graphs", Map.of("name", "other", "schema", schema.formatted(""))));
+            // the plan of the request searches only the first rows
+            String slow =
+                    "@convert(\"CASE WHEN n <= 10001 THEN n ELSE reduce(s = 0, i IN range(1, 30000) | s + n) END\")";
+            String change =
+                    ok(server.post(
+                                    GRAPH + "/schema/apply",
+                                    Map.of("schema", schema.formatted(slow))))
+                            .json()
+                            .at("/operation/id")
+                            .asString();
+            var node = Map.of("type", "P", "key", List.of("1"));
+            String waiting = ok(server.post(GRAPH + "/erase", node)).text("id");
+
+            var _ = report(server, ok(server.post("/v1/graphs/other/erase", node)).text("id"));
+
+            assertThat(server.get("/v1/operations/" + change).text("state")).isEqualTo("running");
+            ok(server.post("/v1/operations/" + change + "/cancel", null));
+            var _ = report(server, waiting);
+        }
+    }
+
+    @Test
     void erasureAfterARenumberingTakesTheOldKeyOfTheSameNode() throws IOException {
         String schema = "node P { id: I64 @key %s name: String }";
         try (var server = new LiveServer(folder)) {

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -45,8 +46,14 @@ import java.util.function.Supplier;
 public final class Erase implements OperationType<Erase.Request> {
     public static final String KIND = "erase";
 
-    /** One erasure runs at a time, so that a member that is down keeps only one worker busy. */
-    public static final Target ERASURES = Target.exclusive("erasure", "store");
+    /** All erasures have this target, so that they can be counted. */
+    public static final Target ERASURES = Target.shared("erasure", "store");
+
+    /**
+     * Held for the steps that wait for all members, so that one that is down keeps only one worker
+     * busy.
+     */
+    private final AtomicBoolean isWaitingForMembers = new AtomicBoolean();
 
     private final Store store;
     private final Graphs graphs;
@@ -146,8 +153,7 @@ public final class Erase implements OperationType<Erase.Request> {
     @Override
     public void run(Request request, Steps steps) {
         var graph = new GraphId(request.graph());
-        CatalogEntry entry = graphs.lastEntry(graph);
-        var removed = new TreeMap<String, Long>();
+
         var remaining = new ArrayList<Copy>();
         boolean isWhole = request.erasure().isEmpty();
         Erasure erasure = graphs.erasure(graph, request.erasure());
@@ -164,6 +170,24 @@ public final class Erase implements OperationType<Erase.Request> {
                     .lines()
                     .forEach(note -> remaining.add(new Copy("commits", note)));
         }
+        if (!isWaitingForMembers.compareAndSet(false, true)) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "Another erasure is cleaning the files; this one continues later");
+        }
+        try {
+            finish(request, erasure, remaining, steps);
+        } finally {
+            isWaitingForMembers.set(false);
+        }
+    }
+
+    private void finish(Request request, Erasure erasure, List<Copy> remaining, Steps steps) {
+        var graph = new GraphId(request.graph());
+        CatalogEntry entry = graphs.lastEntry(graph);
+        var removed = new TreeMap<String, Long>();
+        boolean isWhole = request.erasure().isEmpty();
+        String actor = steps.origin().actor();
         removed.put(
                 "review versions",
                 step(

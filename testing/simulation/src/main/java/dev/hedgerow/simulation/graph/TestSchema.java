@@ -31,16 +31,12 @@ final class TestSchema {
             edge Member: Person -> Team @card(0..1) { role: String? }
             """;
 
-    /**
-     * Schemas that a branch can get. They have the same meaning for the simulation. None drops a
-     * property: a merge that brings one back gives every row a new version, and the model does not.
-     */
+    /** Schemas that a branch can get. They have the same meaning for the simulation. */
     static final List<String> SCHEMAS =
             List.of(
-                    SCHEMA.replace("age: I64?", "nick: String? @unique  age: I64?"),
+                    SCHEMA.replace("age: I64?", "age: I64? @index"),
                     SCHEMA.replace("age: I64?", "nick: String? @unique  age: I64? @index"),
-                    SCHEMA.replace("age: I64?", "nick: String? @unique  age: I64? @index")
-                            + "node Ship {}");
+                    SCHEMA.replace("age: I64?", "age: I64? @index") + "node Ship {}");
 
     private TestSchema() {}
 

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.server.http.ResponseFormats;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Converts conflicts of merges to records of the API. */
@@ -17,7 +18,7 @@ public final class ConflictViews {
         return new History.Conflict(
                 conflict.id(),
                 conflict.entity().toString(),
-                conflict.property().isPresent() ? "property" : "deleted-and-changed",
+                conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
                 side(conflict.base()),
                 side(conflict.ours()),
