@@ -18,6 +18,8 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>

@@ -337,21 +337,17 @@ public final class GraphVersions {
     }
 
     /**
-     * Makes the private version of a statement the head of its branch, so that the next query need
-     * not read the changes from the store. Does nothing if another commit came between.
+     * Makes the private version of a transaction the head of its branch, so that the next query
+     * need not read the changes from the store. Does nothing if another commit came between.
      *
      * @param commit has written the changes
      */
-    public void adopt(
-            Graph graph,
-            String branch,
-            WritableVersion.Changes changes,
-            WriteOutcome.Committed commit) {
+    public void adopt(Graph graph, String branch, GraphVersion own, WriteOutcome.Committed commit) {
         long rows = commit.counts().total();
         if (commit.replayed() || rows == 0) {
             return;
         }
-        GraphVersion own = changes.version();
+
         try (GraphView view = graph.view(new ViewAddress.AtTimestamp(branch, commit.commit()))) {
             boolean next =
                     view.lineage().commit().equals(commit.commit())
@@ -368,14 +364,10 @@ public final class GraphVersions {
         }
     }
 
-    /** Runs work that reads a version. Its memory counts meanwhile, even if it is evicted. */
-    public <T> T holding(GraphId graph, GraphVersion version, Supplier<T> work) {
+    /** Counts the memory of a version, even if it is evicted, until the result is run. */
+    public Runnable hold(GraphId graph, GraphVersion version) {
         underLock(() -> cache.hold(graph, version));
-        try {
-            return work.get();
-        } finally {
-            underLock(() -> cache.release(version));
-        }
+        return () -> underLock(() -> cache.release(version));
     }
 
     /**

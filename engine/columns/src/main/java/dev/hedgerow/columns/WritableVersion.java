@@ -3,6 +3,7 @@ package dev.hedgerow.columns;
 import dev.hedgerow.columns.write.WritableGraph;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
@@ -35,16 +36,19 @@ public final class WritableVersion {
      * @param version the graph with all changes, for the entities in the result
      * @param rows make the base version equal to it, at most one for each entity
      * @param reads what the rows depend on
+     * @param touched the entities that were written, also those that are unchanged in the end
      */
-    public record Changes(GraphVersion version, List<Change> rows, ReadSet reads) {
+    public record Changes(
+            GraphVersion version, List<Change> rows, ReadSet reads, List<EntityKey> touched) {
         public Changes {
             rows = List.copyOf(rows);
+            touched = List.copyOf(touched);
         }
     }
 
     /** Ends the statement. */
     public Changes finish() {
         var version = base.with(data.finish());
-        return new Changes(version, data.changes(), data.reads(base.commit()));
+        return new Changes(version, data.changes(), data.reads(base.commit()), data.touched());
     }
 }

@@ -415,14 +415,10 @@ class DerivedVersionsTest {
         GraphVersion version = get(ViewAddress.MAIN);
         long bytes = versions.bytes();
 
-        long held =
-                versions.holding(
-                        graph.id(),
-                        version,
-                        () -> {
-                            versions.drop(graph.id());
-                            return versions.bytes();
-                        });
+        Runnable release = versions.hold(graph.id(), version);
+        versions.drop(graph.id());
+        long held = versions.bytes();
+        release.run();
 
         assertThat(held).isEqualTo(bytes).isPositive();
         assertThat(versions.bytes()).isZero();
@@ -434,18 +430,12 @@ class DerivedVersionsTest {
         GraphVersion version = get(ViewAddress.MAIN);
         long bytes = versions.bytes();
 
+        Runnable release = versions.hold(graph.id(), version);
         var _ =
-                versions.holding(
-                        graph.id(),
-                        version,
-                        () ->
-                                version.data()
-                                        .nodes(_ -> true)
-                                        .ordered(
-                                                "id",
-                                                ValueRange.ALL,
-                                                false,
-                                                ResourceAccount.UNLIMITED));
+                version.data()
+                        .nodes(_ -> true)
+                        .ordered("id", ValueRange.ALL, false, ResourceAccount.UNLIMITED);
+        release.run();
 
         assertThat(versions.bytes() - bytes).isBetween(8_000L, 10_000L);
     }

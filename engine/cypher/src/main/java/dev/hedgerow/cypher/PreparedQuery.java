@@ -75,7 +75,21 @@ public final class PreparedQuery {
      * @param peakBytes the memory for rows and lists that the query kept at one time, about
      * @param plan of {@code EXPLAIN} and {@code PROFILE}, with the {@link #columns}; else empty
      */
-    public record Summary(long peakBytes, Counters counters, List<List<@Nullable Object>> plan) {}
+    public record Summary(
+            long peakBytes, Counters counters, List<List<@Nullable Object>> plan, Writes writes) {
+        public static final Summary EMPTY = new Summary(0, Counters.NONE, List.of(), Writes.NONE);
+    }
+
+    /**
+     * What a transaction has to know about the changes of a run.
+     *
+     * @param bytes their memory, about
+     * @param merged each node and relationship that a {@code MERGE} created, as lists, sets and
+     *     maps that are equal for equal patterns
+     */
+    public record Writes(long bytes, List<Object> merged) {
+        public static final Writes NONE = new Writes(0, List.of());
+    }
 
     /** A name that the query reads and an open graph does not have. Line and column start at 1. */
     public record Warning(Kind kind, String message, int line, int column) {
@@ -191,7 +205,7 @@ public final class PreparedQuery {
             QueryLimits limits,
             RowSink sink) {
         if (isExplained()) {
-            return new Summary(0, Counters.NONE, plan());
+            return new Summary(0, Counters.NONE, plan(), Writes.NONE);
         }
         if (definition != null) {
             throw CypherError.UNSUPPORTED_COMMAND.at(
@@ -220,7 +234,8 @@ public final class PreparedQuery {
         return new Summary(
                 budget.peak(),
                 execution.counters(),
-                profile == null ? List.of() : PlanTable.rows(planned.plan(), profile));
+                profile == null ? List.of() : PlanTable.rows(planned.plan(), profile),
+                execution.writes());
     }
 
     /** The plan in rows: the name of a step, indented in subqueries, and its details. */

@@ -127,7 +127,8 @@ public final class Queries {
 
     /**
      * Runs a query. One that changes the graph runs on a private version of the branch, which is
-     * then written as one commit. If another commit has changed what it read, it runs again.
+     * then written as one commit. It is serializable: it waits for the locks of other transactions,
+     * and runs again if a commit has changed what it read.
      *
      * @param at the branch, commit or time to read; a branch with a release is read at its commit
      * @param access decides about changes, which always begin at the newest commit of a branch
@@ -153,7 +154,7 @@ public final class Queries {
         }
 
         /** An attempt with nothing to commit. */
-        static <T> WriteAttempt<T> done(T result) {
+        public static <T> WriteAttempt<T> done(T result) {
             return new WriteAttempt<>(Set::of, Set.of(), () -> Optional.of(result));
         }
     }
@@ -168,13 +169,31 @@ public final class Queries {
     public <T> T write(
             Graph graph, String branch, Duration timeout, Supplier<WriteAttempt<T>> attempts) {
         var limit = new WriteTurns.WaitLimit(clock.deadline(timeout), () -> false);
-        return executor.retries()
-                .run(new WriteTurns.Branch(graph.id(), branch), limit, attempts.get(), attempts);
+        return executor.transactions()
+                .retries()
+                .run(new WriteTurns.Branch(graph.id(), branch), limit, _ -> attempts.get());
     }
 
     /** The number of writes that have conflicted repeatedly, and have a turn or wait for one. */
     public int queuedWrites() {
-        return executor.retries().queued();
+        return executor.transactions().retries().queued();
+    }
+
+    /** Begins a transaction of a session. It takes nothing until its first statement. */
+    public GraphTransaction begin(Graph graph, ViewAddress at, GraphTransaction.Options options) {
+        return new GraphTransaction(executor, graph, at, options);
+    }
+
+    /**
+     * The transactions that can write.
+     *
+     * @param waiting statements, for a lock
+     * @param deadlocks transactions that failed in one, since the start of the process
+     */
+    public record Transactions(int open, int locks, int waiting, long deadlocks) {}
+
+    public Transactions transactions() {
+        return executor.transactions().locks().statistics();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param truncated whether a limit of rows or bytes cut the result
  * @param committed the commit of a query that changes the graph
  * @param milliseconds from the begin of the execution to the last row
+ * @param command that the caller has to execute. Nothing has run or was authorized.
  */
 public record QueryAnswer(
         GraphVersion version,
@@ -23,7 +25,9 @@ public record QueryAnswer(
         List<List<@Nullable Object>> rows,
         boolean truncated,
         Optional<WriteOutcome.Committed> committed,
-        double milliseconds) {
+        double milliseconds,
+        Optional<SchemaRule.Command> command) {
+
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryAnswer(
             GraphVersion version,
@@ -31,13 +35,32 @@ public record QueryAnswer(
             List<List<@Nullable Object>> rows,
             boolean truncated,
             Optional<WriteOutcome.Committed> committed,
-            double milliseconds) {
+            double milliseconds,
+            Optional<SchemaRule.Command> command) {
         this.version = version;
         this.columns = List.copyOf(columns);
         this.rows = List.copyOf(rows);
         this.truncated = truncated;
         this.committed = committed;
         this.milliseconds = milliseconds;
+        this.command = command;
+    }
+
+    static QueryAnswer of(
+            GraphVersion version, List<String> columns, ResultRows rows, double milliseconds) {
+        return new QueryAnswer(
+                version,
+                columns,
+                rows.rows(),
+                rows.isTruncated(),
+                Optional.empty(),
+                milliseconds,
+                Optional.empty());
+    }
+
+    static QueryAnswer of(GraphVersion version, SchemaRule.Command command) {
+        return new QueryAnswer(
+                version, List.of(), List.of(), false, Optional.empty(), 0, Optional.of(command));
     }
 
     /** The newest commit that the result contains. */
@@ -45,13 +68,8 @@ public record QueryAnswer(
         return committed.map(WriteOutcome.Committed::commit).orElseGet(version::commit);
     }
 
-    /** The same result for another version of the graph. */
-    QueryAnswer of(GraphVersion other) {
-        return new QueryAnswer(other, columns, rows, truncated, committed, milliseconds);
-    }
-
     QueryAnswer committedAs(WriteOutcome.Committed commit) {
         return new QueryAnswer(
-                version, columns, rows, truncated, Optional.of(commit), milliseconds);
+                version, columns, rows, truncated, Optional.of(commit), milliseconds, command);
     }
 }

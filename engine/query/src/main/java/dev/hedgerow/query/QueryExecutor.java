@@ -3,7 +3,6 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.MergedVersion;
-import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
@@ -13,7 +12,6 @@ import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -21,23 +19,25 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.compare.ResultComparison;
+import dev.hedgerow.query.transaction.LockTable;
+import dev.hedgerow.query.transaction.Workspace;
+import dev.hedgerow.query.transaction.WriteRetries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
- * Executes queries: waits for admission, resolves the snapshot, runs the plan, and commits the
- * write set optimistically.
+ * Executes queries: waits for admission, resolves the snapshot, and runs the plan. An {@link
+ * Update} does so in a transaction.
  */
 final class QueryExecutor {
     private static final Duration CHECK_MAX = Duration.ofSeconds(10);
@@ -48,7 +48,7 @@ final class QueryExecutor {
     private final Cypher cypher;
     private final PlanCache plans;
     private final WorkScheduler scheduler;
-    private final WriteRetries retries;
+    private final Workspace.Shared transactions;
     private final SlowQueryLog log;
     private final Environment environment;
     private final Clock clock;
@@ -67,136 +67,156 @@ final class QueryExecutor {
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
         this.scheduler = scheduler;
-        this.retries = new WriteRetries(environment);
+        this.transactions =
+                new Workspace.Shared(
+                        versions,
+                        new LockTable(clock),
+                        new WriteRetries(environment),
+                        scheduler,
+                        clock);
         this.log = log;
         this.environment = environment;
     }
 
-    /** A request with its deadline, the way to cancel it, and its measurements. */
-    private record Call(
+    /**
+     * A request with its deadline, the way to cancel it, and its measurements.
+     *
+     * @param isOfSession whether it is a statement of a {@link GraphTransaction}
+     */
+    record Call(
             Graph graph,
             ViewAddress at,
             QueryRequest request,
-            Deadline deadline,
-            Cancellation cancellation,
+            Control control,
             SlowQueryLog.Entry log,
-            ResourceAccount account) {
-        Call with(Cancellation other, SlowQueryLog.Entry measured, ResourceAccount admitted) {
-            return new Call(graph, at, request, deadline, other, measured, admitted);
+            ResourceAccount account,
+            boolean isOfSession) {
+        /** What ends a call early. */
+        record Control(Deadline deadline, Cancellation cancellation) {}
+
+        Call with(SlowQueryLog.Entry measured, ResourceAccount admitted) {
+            return new Call(graph, at, request, control, measured, admitted, isOfSession);
+        }
+
+        Deadline deadline() {
+            return control.deadline();
+        }
+
+        Cancellation cancellation() {
+            return control.cancellation();
+        }
+
+        WriteTurns.WaitLimit waitLimit() {
+            return new WriteTurns.WaitLimit(deadline(), cancellation()::isRequested);
+        }
+
+        /**
+         * A session gets the plan of {@code EXPLAIN} and {@code PROFILE} beside the rows, not
+         * instead of them.
+         */
+        List<String> columns(PreparedQuery query) {
+            return isOfSession ? query.resultColumns() : query.columns();
         }
     }
 
+    /** A query with the version that it was planned for. */
+    record Plan(GraphVersion version, PreparedQuery query) {}
+
     /** Runs work when the call gets a slot. The work gets the call with its account. */
-    private <T> T admitted(Call call, Function<Call, T> work) {
+    <T> T admitted(Call call, Function<Call, T> work) {
         return scheduler.run(
                 call.request().owner(),
                 call.graph().id().value(),
                 call.deadline(),
-                account -> work.apply(call.with(call.cancellation(), call.log(), account)));
+                account -> work.apply(call.with(call.log(), account)));
     }
 
-    private Call call(
-            Graph graph, ViewAddress at, QueryRequest request, Cancellation cancellation) {
-        return call(graph, at, request, cancellation, log.begin(graph, request));
+    private Call call(Graph graph, ViewAddress at, QueryRequest request) {
+        return call(graph, at, request, new Cancellation(), false);
     }
 
-    private Call call(
+    Call call(
             Graph graph,
             ViewAddress at,
             QueryRequest request,
             Cancellation cancellation,
-            SlowQueryLog.Entry measured) {
-        Deadline deadline = clock.deadline(request.limits().timeout());
+            boolean isOfSession) {
+        var control = new Call.Control(clock.deadline(request.limits().timeout()), cancellation);
         return new Call(
-                graph, at, request, deadline, cancellation, measured, ResourceAccount.UNLIMITED);
+                graph,
+                at,
+                request,
+                control,
+                log.begin(graph, request),
+                ResourceAccount.UNLIMITED,
+                isOfSession);
     }
 
-    QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
-        try (var entry = running.begin(graph, request);
-                var measured = log.begin(graph, request)) {
-            WriteAccess recorded =
+    /** Runs work as a running query, and adds it to the statistics. */
+    <T> T tracked(Call call, WriteAccess access, BiFunction<Call, WriteAccess, T> work) {
+        try (var entry = running.begin(call.graph(), call.request(), call.cancellation());
+                var measured = log.begin(call.graph(), call.request())) {
+            return work.apply(
+                    call.with(measured, call.account()),
                     branch -> {
                         WriteAccess.Author author = access.allow(branch);
                         entry.changes(branch);
                         return author;
-                    };
-            Call call = call(graph, at, request, entry.cancellation(), measured);
-            QueryAnswer answer = run(call, recorded);
-            measured.ended(answer.rows().size());
-            return answer;
+                    });
         }
     }
 
-    private QueryAnswer run(Call call, WriteAccess access) {
-        Supplier<Result> execution = () -> admitted(call, each -> execute(each, access));
-        return switch (execution.get()) {
-            case Result.Answer(QueryAnswer answer) -> answer;
-            case Result.Changes(Update first) ->
-                    retries.run(
-                            new WriteTurns.Branch(call.graph().id(), first.branch()),
-                            new WriteTurns.WaitLimit(
-                                    call.deadline(), call.cancellation()::isRequested),
-                            first.attempt(call.graph(), versions),
-                            () ->
-                                    switch (execution.get()) {
-                                        case Result.Answer(QueryAnswer replayed) ->
-                                                WriteAttempt.done(replayed);
-                                        case Result.Changes(Update next) ->
-                                                next.attempt(call.graph(), versions);
-                                    });
-        };
+    QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
+        return tracked(
+                call(graph, at, request),
+                access,
+                (call, allowed) -> {
+                    QueryAnswer answer =
+                            admitted(call, this::read).orElseGet(() -> update(call, allowed));
+                    call.log().ended(answer.rows().size());
+                    return answer;
+                });
     }
 
-    WriteRetries retries() {
-        return retries;
-    }
-
-    /** The result of one execution. */
-    private sealed interface Result {
-        record Answer(QueryAnswer answer) implements Result {}
-
-        record Changes(Update update) implements Result {}
-    }
-
-    private Result execute(Call call, WriteAccess access) {
-        GraphVersion version = version(call);
-        PreparedQuery query = prepare(call, version, each -> prepare(call, each));
-        if (query.isUpdate()) {
-            return update(call, access);
+    /** Empty for a query that changes the graph. */
+    private Optional<QueryAnswer> read(Call call) {
+        Plan plan = plan(call, version(call));
+        GraphVersion version = plan.version();
+        if (plan.query().isUpdate()) {
+            return plan.query()
+                    .command(call.request().parameters())
+                    .map(command -> QueryAnswer.of(version, command));
         }
-        requireCommit(version, call.request().minCommit());
+        requireCommit(version, call);
+        long begun = clock.nanos();
         var rows = new ResultRows(call.request().limits(), false, call.account());
-        return new Result.Answer(run(call, query, version, version.data(), rows));
+        var _ = execute(call, plan.query(), version, version.data(), rows);
+        return Optional.of(
+                QueryAnswer.of(
+                        version, plan.query().columns(), rows, (clock.nanos() - begun) / 1e6));
     }
 
-    private Result update(Call call, WriteAccess access) {
-        if (!(call.at() instanceof ViewAddress.Head(String branch))) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "The query changes the graph, but '%s' is not a branch. Only branches change."
-                            .formatted(call.at()));
+    private QueryAnswer update(Call call, WriteAccess access) {
+        try (Workspace own =
+                workspace(call.graph(), Update.branch(call), true, call.request().owner())) {
+            return new Update(this, call, own, access).runAndCommit().answer();
         }
-        QueryRequest request = call.request();
-        if (request.merged().isPresent()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A query on the preview of a merge cannot change it.");
-        }
-        WriteAccess.Author author = access.allow(branch);
-        GraphVersion version = version(call, call.at());
-        requireCommit(version, request.minCommit());
-        PreparedQuery query = prepare(call, version);
-        var rows = new ResultRows(request.limits(), true, call.account());
-        Optional<WriteOutcome.Committed> earlier =
-                author.idempotencyKey()
-                        .flatMap(key -> call.graph().replay(key, branch, Update.text(request)));
-        if (earlier.isPresent()) {
-            return new Result.Answer(answer(query, version, rows, 0).committedAs(earlier.get()));
-        }
-        var writable = new WritableVersion(version, environment);
-        QueryAnswer answer = run(call, query, version, writable.data(), rows);
-        WritableVersion.Changes changes = writable.finish();
-        return new Result.Changes(
-                new Update(branch, request, author, changes, answer.of(changes.version())));
+    }
+
+    Workspace workspace(Graph graph, String branch, boolean isSerializable, String owner) {
+        return new Workspace(transactions, graph, branch, isSerializable, owner);
+    }
+
+    Workspace.Shared transactions() {
+        return transactions;
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    Plan plan(Call call, GraphVersion version) {
+        return new Plan(version, prepare(call, version, each -> prepare(call, each)));
     }
 
     /** Texts that are still being written are checked, so no plan is kept. */
@@ -204,7 +224,7 @@ final class QueryExecutor {
         var limits = QueryRequest.Limits.INTERACTIVE.withTimeout(CHECK_MAX);
         var request = new QueryRequest(text, Map.of(), Optional.empty(), limits).chargedTo(owner);
         return admitted(
-                call(graph, at, request, new Cancellation()),
+                call(graph, at, request),
                 call -> {
                     List<String> parameters = List.of();
                     try {
@@ -229,7 +249,7 @@ final class QueryExecutor {
                 });
     }
 
-    private PreparedQuery prepare(Call call, GraphVersion version) {
+    PreparedQuery prepare(Call call, GraphVersion version) {
         PreparedQuery query =
                 plans.prepare(
                         call.graph().id(),
@@ -261,14 +281,14 @@ final class QueryExecutor {
         }
     }
 
-    private GraphVersion version(Call call) {
+    GraphVersion version(Call call) {
         if (call.request().merged().isPresent()) {
             return merged(call, call.request().merged().get());
         }
         return releases.read(call.graph(), call.at(), at -> version(call, at));
     }
 
-    private GraphVersion version(Call call, ViewAddress at) {
+    GraphVersion version(Call call, ViewAddress at) {
         return versions.get(call.graph(), at, call.deadline(), call.account());
     }
 
@@ -295,8 +315,13 @@ final class QueryExecutor {
                 "A merge changes a branch, and '%s' is none.".formatted(call.at()));
     }
 
-    private static void requireCommit(GraphVersion version, Optional<CommitTimestamp> wanted) {
-        if (wanted.isPresent() && wanted.get().isAfter(version.commit())) {
+    /**
+     * A session's bookmark can be of a deleted branch with the same name, and the head is all that
+     * it can get.
+     */
+    static void requireCommit(GraphVersion version, Call call) {
+        Optional<CommitTimestamp> wanted = call.request().minCommit();
+        if (!call.isOfSession() && wanted.isPresent() && wanted.get().isAfter(version.commit())) {
             throw HedgerowException.of(
                     Failure.BEHIND,
                     "Readers see the commit %s, not yet %s. Is a release pinned?"
@@ -323,17 +348,15 @@ final class QueryExecutor {
     /** Runs work with one query that only reads, on versions that stay the same. */
     private <T> T pinned(
             Graph graph, GraphVersion version, QueryRequest request, Function<Call, T> work) {
-        try (var entry = running.begin(graph, request);
-                var measured = log.begin(graph, request)) {
-            var at = new ViewAddress.AtCommit(version.commit());
-            return admitted(call(graph, at, request, entry.cancellation(), measured), work);
-        }
+        var at = new ViewAddress.AtCommit(version.commit());
+        return tracked(
+                call(graph, at, request), WriteAccess.NONE, (call, _) -> admitted(call, work));
     }
 
     /** Returns the columns. */
     private List<String> read(Call call, GraphVersion version, RowSink rows) {
         PreparedQuery query = prepareRead(call, version);
-        execute(call, query, version, version.data(), rows);
+        var _ = execute(call, query, version, version.data(), rows);
         return query.columns();
     }
 
@@ -348,15 +371,12 @@ final class QueryExecutor {
     }
 
     void requireRead(Graph graph, ViewAddress at, QueryRequest request) {
-        var _ =
-                admitted(
-                        call(graph, at, request, new Cancellation()),
-                        call -> prepareRead(call, version(call, at)));
+        var _ = admitted(call(graph, at, request), call -> prepareRead(call, version(call, at)));
     }
 
     boolean isValid(Graph graph, GraphVersion version, QueryRequest request) {
         var at = new ViewAddress.AtCommit(version.commit());
-        Call call = call(graph, at, request, new Cancellation());
+        Call call = call(graph, at, request);
         try {
             var _ = admitted(call, each -> prepareRead(each, version));
             return true;
@@ -413,15 +433,25 @@ final class QueryExecutor {
                 (clock.nanos() - begun) / 1e6);
     }
 
-    private void execute(
+    PreparedQuery.Summary execute(
             Call call, PreparedQuery query, GraphVersion version, GraphData data, RowSink rows) {
-        var parameters = call.request().parameters();
-        call.log()
-                .used(
-                        versions.holding(
-                                call.graph().id(),
-                                version,
-                                () -> query.measure(data, parameters, limits(call), rows)));
+        boolean showsPlan = !call.isOfSession() && (query.isExplained() || query.isProfiled());
+        Runnable release = versions.hold(call.graph().id(), version);
+        try {
+            PreparedQuery.Summary summary =
+                    query.execute(
+                            data,
+                            call.request().parameters(),
+                            limits(call),
+                            showsPlan ? _ -> true : rows);
+            call.log().used(summary.peakBytes());
+            if (showsPlan) {
+                summary.plan().forEach(rows::accept);
+            }
+            return summary;
+        } finally {
+            release.run();
+        }
     }
 
     private QueryLimits limits(Call call) {
@@ -433,68 +463,38 @@ final class QueryExecutor {
                 call.account());
     }
 
-    private QueryAnswer run(
-            Call call, PreparedQuery query, GraphVersion version, GraphData data, ResultRows rows) {
-        long begun = clock.nanos();
-        execute(call, query, version, data, rows);
-        return answer(query, version, rows, (clock.nanos() - begun) / 1e6);
-    }
-
-    private static QueryAnswer answer(
-            PreparedQuery query, GraphVersion version, ResultRows rows, double milliseconds) {
-        return new QueryAnswer(
-                version,
-                query.columns(),
-                rows.rows(),
-                rows.isTruncated(),
-                Optional.empty(),
-                milliseconds);
-    }
-
     Optional<QueryStream> stream(Graph graph, ViewAddress at, QueryRequest request) {
-        return admitted(
-                call(graph, at, request, new Cancellation()),
-                call -> {
-                    GraphVersion version = version(call);
-                    PreparedQuery query = prepare(call, version, each -> prepare(call, each));
-                    if (query.isUpdate()) {
-                        return Optional.empty();
-                    }
-                    requireCommit(version, request.minCommit());
-                    return Optional.of(
-                            new QueryStream(
-                                    version,
-                                    query.columns(),
-                                    page -> stream(call, query, version, page)));
-                });
+        Call call = call(graph, at, request);
+        Plan plan = admitted(call, each -> plan(each, version(each)));
+        if (plan.query().isUpdate()) {
+            return Optional.empty();
+        }
+        requireCommit(plan.version(), call);
+        return Optional.of(stream(call, plan));
     }
 
-    private QueryStream.Summary stream(
-            Call prepared,
-            PreparedQuery query,
-            GraphVersion version,
-            Consumer<QueryStream.Page> sink) {
+    QueryStream stream(Call call, Plan plan) {
+        return new QueryStream(
+                plan,
+                call.columns(plan.query()),
+                Optional.empty(),
+                sink ->
+                        tracked(
+                                call,
+                                WriteAccess.NONE,
+                                (tracked, _) ->
+                                        admitted(tracked, each -> stream(each, plan, sink))));
+    }
+
+    private QueryStream.Summary stream(Call call, Plan plan, Consumer<QueryStream.Page> sink) {
         long begun = clock.nanos();
-        try (var entry = running.begin(prepared.graph(), prepared.request());
-                var measured = log.begin(prepared.graph(), prepared.request())) {
-            measured.planned(query);
-            StreamedRows rows =
-                    admitted(
-                            prepared.with(
-                                    entry.cancellation(), measured, ResourceAccount.UNLIMITED),
-                            call -> {
-                                var streamed =
-                                        new StreamedRows(
-                                                call.account(),
-                                                call.request().limits().maxRows(),
-                                                sink);
-                                execute(call, query, version, version.data(), streamed);
-                                streamed.send();
-                                return streamed;
-                            });
-            measured.ended(rows.count());
-            return new QueryStream.Summary(
-                    rows.count(), rows.isTruncated(), (clock.nanos() - begun) / 1e6);
-        }
+        call.log().planned(plan.query());
+        var rows = new StreamedRows(call.account(), call.request().limits().maxRows(), sink);
+        PreparedQuery.Summary run =
+                execute(call, plan.query(), plan.version(), plan.version().data(), rows);
+        rows.send();
+        call.log().ended(rows.count());
+        return new QueryStream.Summary(
+                rows.count(), rows.isTruncated(), (clock.nanos() - begun) / 1e6, run);
     }
 }

@@ -1,19 +1,24 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ValueSizes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A query that only reads and is ready to send its rows while it runs. */
+/** A statement that is ready to send its rows. One that only reads sends them while it runs. */
 public final class QueryStream {
     private static final int PAGE_ROWS = 1_000;
     private static final long PAGE_BYTES = 256 << 10;
 
     private final GraphVersion version;
     private final List<String> columns;
+    private final PreparedQuery query;
+    private final Optional<SchemaRule.Command> command;
     private final Execution execution;
 
     /** Runs the query. */
@@ -48,13 +53,82 @@ public final class QueryStream {
      *
      * @param truncated whether the limit of rows cut it
      * @param milliseconds from the begin of the execution to the last row, with the time to send
+     * @param plan of {@code EXPLAIN} and {@code PROFILE} in a {@link GraphTransaction}: step,
+     *     details, estimate, and the measured rows and milliseconds
      */
-    public record Summary(long rows, boolean truncated, double milliseconds) {}
+    public record Summary(
+            long rows,
+            boolean truncated,
+            double milliseconds,
+            PreparedQuery.Counters counters,
+            List<List<@Nullable Object>> plan) {
+        Summary(long rows, boolean truncated, double milliseconds, PreparedQuery.Summary run) {
+            this(rows, truncated, milliseconds, run.counters(), run.plan());
+        }
+    }
 
-    QueryStream(GraphVersion version, List<String> columns, Execution execution) {
-        this.version = version;
+    QueryStream(
+            QueryExecutor.Plan plan,
+            List<String> columns,
+            Optional<SchemaRule.Command> command,
+            Execution execution) {
+        this.version = plan.version();
+        this.query = plan.query();
         this.columns = List.copyOf(columns);
+        this.command = command;
         this.execution = execution;
+    }
+
+    /** A command, which has no rows. */
+    static QueryStream of(QueryExecutor.Plan plan, Optional<SchemaRule.Command> command) {
+        return new QueryStream(
+                plan,
+                List.of(),
+                command,
+                _ -> new Summary(0, false, 0, PreparedQuery.Summary.EMPTY));
+    }
+
+    /**
+     * A statement that has ended.
+     *
+     * @param sent is called after the last row
+     */
+    static QueryStream of(PreparedQuery query, Update.Result result, Runnable sent) {
+        QueryAnswer answer = result.answer();
+        return new QueryStream(
+                new QueryExecutor.Plan(answer.version(), query),
+                answer.columns(),
+                Optional.empty(),
+                sink -> {
+                    var page = new Page();
+                    page.rows.addAll(answer.rows());
+                    sink.accept(page);
+                    sent.run();
+                    return new Summary(
+                            answer.rows().size(),
+                            answer.truncated(),
+                            answer.milliseconds(),
+                            result.summary());
+                });
+    }
+
+    public PreparedQuery.Type type() {
+        return query.type();
+    }
+
+    /** Whether it was preceded by {@code PROFILE}. */
+    public boolean isProfiled() {
+        return query.isProfiled();
+    }
+
+    /** The command that the caller has to execute. Nothing has run or was authorized. */
+    public Optional<SchemaRule.Command> command() {
+        return command;
+    }
+
+    /** The names that it reads and the graph lacks. */
+    public List<PreparedQuery.Warning> warnings() {
+        return query.warnings(version.data().vocabulary());
     }
 
     /** The graph that is read; nodes and relationships in the rows belong to it. */

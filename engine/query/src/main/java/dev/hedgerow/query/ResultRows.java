@@ -32,18 +32,23 @@ final class ResultRows implements RowSink {
             return all;
         }
         long size = ValueSizes.of(values);
-        bytes += size;
-        if (rows.size() == limits.maxRows() || bytes > limits.maxBytes()) {
+        if (rows.size() == limits.maxRows() || size > limits.maxBytes() - bytes) {
             truncated = true;
             return all;
         }
         account.reserve(size);
+        bytes += size;
         rows.add(values);
         return true;
     }
 
     List<List<@Nullable Object>> rows() {
         return rows;
+    }
+
+    /** The memory of the kept rows. */
+    long bytes() {
+        return bytes;
     }
 
     boolean isTruncated() {

@@ -46,14 +46,11 @@ public final class RunningQueries {
     /** A query from its beginning to its end. */
     final class Entry implements AutoCloseable {
         private volatile RunningQuery query;
-        private final Cancellation cancellation = new Cancellation();
+        private final Cancellation cancellation;
 
-        private Entry(RunningQuery query) {
+        private Entry(RunningQuery query, Cancellation cancellation) {
+            this.cancellation = cancellation;
             this.query = query;
-        }
-
-        Cancellation cancellation() {
-            return cancellation;
         }
 
         /** Records that the query changes a branch. */
@@ -80,7 +77,7 @@ public final class RunningQueries {
      *
      * @throws HedgerowException ALREADY_EXISTS when a running query has the id of the request
      */
-    Entry begin(Graph graph, QueryRequest request) {
+    Entry begin(Graph graph, QueryRequest request, Cancellation cancellation) {
         String text = request.cypher();
         var entry =
                 new Entry(
@@ -91,7 +88,8 @@ public final class RunningQueries {
                                 text.substring(0, Math.min(text.length(), TEXT_MAX)),
                                 environment.clock().instant(),
                                 Optional.empty(),
-                                request.owner()));
+                                request.owner()),
+                        cancellation);
         if (entries.putIfAbsent(entry.query.id(), entry) != null) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,

@@ -1,78 +1,139 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.WritableVersion;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Statement;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.Queries.WriteAttempt;
+import dev.hedgerow.query.QueryExecutor.Call;
+import dev.hedgerow.query.transaction.Draft;
+import dev.hedgerow.query.transaction.Workspace;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The changes that a query made on a private version of a branch, and its result.
- *
- * @param answer the result if the changes are committed
- */
-record Update(
-        String branch,
-        QueryRequest request,
-        WriteAccess.Author author,
-        WritableVersion.Changes changes,
-        QueryAnswer answer) {
-    /** Tells a query with its parameters from others, for an idempotency key. */
-    static String text(QueryRequest request) {
-        return request.cypher() + "\n" + new TreeMap<>(request.parameters());
-    }
+/** A statement that runs on the private version of a transaction, once or more often. */
+final class Update {
+    private final QueryExecutor executor;
+    private final Call call;
+    private final Workspace workspace;
+    private final WriteAccess access;
+    private WriteAccess.@Nullable Author author;
 
-    WriteAttempt<QueryAnswer> attempt(Graph graph, GraphVersions versions) {
-        Set<String> written =
-                changes.rows().stream()
-                        .map(change -> change.key().type())
-                        .collect(Collectors.toSet());
-        return new WriteAttempt<>(
-                changes.reads()::touchedTypes, written, () -> commit(graph, versions));
+    /**
+     * The result of the last execution.
+     *
+     * @param bytes the memory of its rows
+     */
+    record Result(QueryAnswer answer, PreparedQuery.Summary summary, long bytes) {}
+
+    Update(QueryExecutor executor, Call call, Workspace workspace, WriteAccess access) {
+        this.executor = executor;
+        this.call = call;
+        this.workspace = workspace;
+        this.access = access;
     }
 
     /**
-     * Writes the changes as one commit, and offers the private version as the new head.
+     * The branch that a statement changes.
      *
-     * @return empty when another commit changed what the query had read
-     * @throws HedgerowException ROWS_INVALID with every violation of the schema
+     * @throws HedgerowException INVALID_REQUEST if it reads something else
      */
-    private Optional<QueryAnswer> commit(Graph graph, GraphVersions versions) {
-        var write =
-                new Statement.Write(
-                        new Statement(
-                                author.idempotencyKey().isPresent()
-                                        ? text(request)
-                                        : request.cypher(),
-                                changes.reads()),
-                        branch,
-                        changes.version().schema().version(),
-                        changes.rows(),
-                        author.message(),
-                        author.actor(),
-                        author.idempotencyKey());
-        WriteOutcome outcome;
-        try {
-            outcome = graph.commit(write);
-        } catch (HedgerowException e) {
-            if (e.failure() == Failure.TRANSACTION_CONFLICT) {
-                return Optional.empty();
-            }
-            throw e;
+    static String branch(Call call) {
+        if (!(call.at() instanceof ViewAddress.Head(String branch))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The query changes the graph, but '%s' is not a branch. Only branches change."
+                            .formatted(call.at()),
+                    Map.of("readOnly", true));
         }
-        if (outcome instanceof WriteOutcome.Conflict) {
-            return Optional.empty();
+        if (call.request().merged().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "A query on the preview of a merge cannot change it.");
         }
-        Committed committed = outcome.orThrow();
-        versions.adopt(graph, branch, changes, committed);
-        return Optional.of(answer.committedAs(committed));
+        return branch;
+    }
+
+    /** Runs it as one statement of an explicit transaction. */
+    Result run() {
+        return workspace.run(() -> executor.admitted(call, this::execute), call.waitLimit());
+    }
+
+    /** Runs and commits it as a transaction of its own. */
+    Result runAndCommit() {
+        Workspace.Outcome<Result> outcome =
+                workspace.runAndCommit(
+                        () -> executor.admitted(call, this::execute),
+                        this::signature,
+                        call.waitLimit());
+        Result result = outcome.result();
+        return outcome.commit()
+                .map(commit ->
+                        new Result(
+                                result.answer().committedAs(commit),
+                                result.summary(),
+                                result.bytes()))
+                .orElse(result);
+    }
+
+    private Workspace.Signature signature() {
+        WriteAccess.Author signer = Objects.requireNonNull(author);
+        return new Workspace.Signature(
+                signer,
+                isReplayable(signer) ? text() : call.request().cypher(),
+                call.isOfSession());
+    }
+
+    /** Only a client that has chosen the key can send it again. */
+    private boolean isReplayable(WriteAccess.Author signer) {
+        return signer.idempotencyKey().isPresent() && !call.isOfSession();
+    }
+
+    /** Tells a query with its parameters from others, for an idempotency key. */
+    private String text() {
+        return call.request().cypher() + "\n" + new TreeMap<>(call.request().parameters());
+    }
+
+    private Draft<Result> execute(Call admitted) {
+        WriteAccess.Author signer = access.allow(workspace.branch());
+        author = signer;
+        GraphVersion version = workspace.snapshot(call.deadline(), admitted.account());
+        QueryExecutor.requireCommit(version, call);
+        PreparedQuery query = executor.prepare(admitted, version);
+        var rows = new ResultRows(call.request().limits(), true, admitted.account());
+        Optional<WriteOutcome.Committed> earlier =
+                signer.idempotencyKey()
+                        .filter(_ -> isReplayable(signer))
+                        .flatMap(key -> call.graph().replay(key, workspace.branch(), text()));
+        if (earlier.isPresent()) {
+            return new Draft.Replayed<>(
+                    new Result(
+                            QueryAnswer.of(version, call.columns(query), rows, 0),
+                            PreparedQuery.Summary.EMPTY,
+                            0),
+                    earlier.get());
+        }
+        Clock clock = executor.environment().clock();
+        long begun = clock.nanos();
+        var writable = new WritableVersion(version, executor.environment());
+        PreparedQuery.Summary summary =
+                executor.execute(admitted, query, version, writable.data(), rows);
+        WritableVersion.Changes changes = writable.finish();
+        var answer =
+                QueryAnswer.of(
+                        changes.version(),
+                        call.columns(query),
+                        rows,
+                        (clock.nanos() - begun) / 1e6);
+        return new Draft.Executed<>(
+                new Result(answer, summary, rows.bytes()),
+                changes,
+                summary.writes().merged(),
+                summary.writes().bytes() + rows.bytes());
     }
 }

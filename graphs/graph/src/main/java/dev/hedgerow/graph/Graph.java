@@ -197,6 +197,11 @@ public final class Graph {
         return loader.commit(write);
     }
 
+    /** The unique values of a new transaction. */
+    public UniqueClaims uniqueClaims() {
+        return new UniqueClaims(graphContext);
+    }
+
     /**
      * The outcome of an earlier write with the same idempotency key and statement.
      *

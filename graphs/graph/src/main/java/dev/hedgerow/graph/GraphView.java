@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.branch.CommitPath;
+import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +112,28 @@ public final class GraphView implements AutoCloseable {
      */
     public Optional<List<Change>> changesFrom(Commit.Lineage other) {
         return new CommitPath(context, other, open, lineage()).changes();
+    }
+
+    /**
+     * The first node or edge that meets a condition, among those that the commits after one have
+     * changed. Reads only the log.
+     */
+    public Optional<EntityKey> findChangedSince(
+            CommitTimestamp after, Predicate<EntityKey> condition) {
+        var found = new ArrayList<EntityKey>();
+        var _ =
+                History.eachChangedSince(
+                        branchOverlay,
+                        after,
+                        ref -> {
+                            if (schema().find(ref.type()).isPresent()) {
+                                Optional.of(rowMapper.key(ref))
+                                        .filter(condition)
+                                        .ifPresent(found::add);
+                            }
+                            return found.isEmpty();
+                        });
+        return found.stream().findFirst();
     }
 
     /** An address for exactly this state. It is valid while the store keeps the timestamp. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,29 @@ public record Statement(String text, ReadSet reads) {
             entities = List.copyOf(entities);
             adjacencies = List.copyOf(adjacencies);
             searches = List.copyOf(searches);
+        }
+
+        /** Everything that some statements read at one commit; at least one. */
+        public static ReadSet union(List<ReadSet> parts) {
+            return parts.size() == 1
+                    ? parts.getFirst()
+                    : new ReadSet(
+                            parts.getFirst().at(),
+                            parts.stream()
+                                    .flatMap(each -> each.types().stream())
+                                    .collect(Collectors.toSet()),
+                            parts.stream().flatMap(each -> each.entities().stream()).toList(),
+                            parts.stream().flatMap(each -> each.adjacencies().stream()).toList(),
+                            parts.stream().flatMap(each -> each.searches().stream()).toList());
+        }
+
+        /** The number of single entities, adjacencies and sought values. */
+        public long size() {
+            return entities.size()
+                    + adjacencies.size()
+                    + searches.stream()
+                            .mapToLong(each -> each.values().map(List::size).orElse(1))
+                            .sum();
         }
 
         /** The names of the types of which anything was read. */

@@ -114,6 +114,8 @@ final class ModulesTest {
                                     "graph",
                                     "operations",
                                     "fleet",
+                                    "cypher",
+                                    "columns",
                                     "query")));
 
     @ArchTest

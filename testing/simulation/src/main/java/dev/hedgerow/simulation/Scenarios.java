@@ -10,6 +10,7 @@ import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.ClusterScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
+import dev.hedgerow.simulation.update.TransactionScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import java.lang.System.Logger.Level;
@@ -25,6 +26,7 @@ public final class Scenarios {
                     new FleetScenario(),
                     new QueryScenario(),
                     new UpdateScenario(),
+                    new TransactionScenario(),
                     new MigrationScenario(),
                     new ErasureScenario(1),
                     new ErasureScenario(3),

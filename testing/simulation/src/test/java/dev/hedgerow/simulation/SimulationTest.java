@@ -12,6 +12,7 @@ import dev.hedgerow.simulation.migration.MigrationScenario;
 import dev.hedgerow.simulation.operations.OperationsScenario;
 import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
+import dev.hedgerow.simulation.update.TransactionScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
 import dev.hedgerow.simulationruntime.DeterminismCheck;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,20 @@ final class SimulationTest {
                     .isGreaterThan(20 * workloadStatistics.plays());
             assertThat(workloadStatistics.replayed())
                     .as("repeated requests")
+                    .isGreaterThan(workloadStatistics.plays());
+        }
+    }
+
+    @Test
+    void transactionsSeeOneCommitPlusTheirOwnChangesAndLoseNoUpdate() {
+        var workloadStatistics = play(new TransactionScenario(), SEEDS / 2);
+
+        if (workloadStatistics.plays() >= SEEDS / 2) {
+            assertThat(workloadStatistics.acknowledged())
+                    .as("commits")
+                    .isGreaterThan(10 * workloadStatistics.plays());
+            assertThat(workloadStatistics.refused())
+                    .as("conflicts and deadlocks")
                     .isGreaterThan(workloadStatistics.plays());
         }
     }

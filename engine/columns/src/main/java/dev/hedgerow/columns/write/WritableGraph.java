@@ -71,6 +71,11 @@ public final class WritableGraph implements GraphData {
         return reads.readSet(at);
     }
 
+    /** The entities that were written. */
+    public List<EntityKey> touched() {
+        return List.copyOf(changed);
+    }
+
     ReadLog reads() {
         return reads;
     }

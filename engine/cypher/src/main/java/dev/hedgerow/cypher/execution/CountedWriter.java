@@ -2,11 +2,14 @@ package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.Budget;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,6 +33,15 @@ public final class CountedWriter implements GraphWriter {
     private final GraphData graph;
     private final Set<Long> deletedNodes = new HashSet<>();
     private final Set<Long> deletedRelationships = new HashSet<>();
+
+    /**
+     * The labels and properties with which nodes were created. They stand for a new node in a
+     * pattern.
+     */
+    private final Map<Long, Object> created = new HashMap<>();
+
+    private final List<Object> merged = new ArrayList<>();
+    private long reserved;
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -84,6 +96,21 @@ public final class CountedWriter implements GraphWriter {
         return relationship;
     }
 
+    PreparedQuery.Writes writes() {
+        return new PreparedQuery.Writes(reserved, merged);
+    }
+
+    private Object end(long node) {
+        Object pattern = created.get(node);
+        return pattern == null ? graph.nodeId(node) : pattern;
+    }
+
+    private Map<String, Object> stored(Map<String, Object> properties) {
+        var stored = new HashMap<>(properties);
+        stored.replaceAll((_, value) -> writer.asStored(value));
+        return stored;
+    }
+
     private void change() {
         changes++;
         budget.step(STEPS);
@@ -94,7 +121,9 @@ public final class CountedWriter implements GraphWriter {
         change();
         long bytes = ENTITY + 2 * ValueSizes.of(properties);
         Long before = entities.put(number, bytes);
-        budget.reserve(before == null ? bytes : bytes - before);
+        long more = before == null ? bytes : bytes - before;
+        budget.reserve(more);
+        reserved += more;
     }
 
     @Override
@@ -109,7 +138,9 @@ public final class CountedWriter implements GraphWriter {
 
     @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
-        return createdNode(writer.createNode(labels, properties), labels, properties);
+        long node = writer.createNode(labels, properties);
+        created.put(node, List.of(labels, properties));
+        return createdNode(node, labels, properties);
     }
 
     @Override
@@ -121,12 +152,16 @@ public final class CountedWriter implements GraphWriter {
 
     @Override
     public long mergeNode(Set<String> labels, Map<String, Object> properties) {
+        merged.add(List.of(labels, stored(properties)));
         return createdNode(writer.mergeNode(labels, properties), labels, properties);
     }
 
     @Override
     public long mergeRelationship(
             String type, long source, long target, Map<String, Object> properties) {
+        // the ends are a set, because an undirected pattern matches both directions
+        merged.add(
+                List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
         return createdRelationship(
                 writer.mergeRelationship(type, source, target, properties), properties);
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
+import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.function.CallContext;
@@ -160,6 +161,10 @@ public final class Execution {
                                             "This graph cannot be changed with Cypher. Use 'mutate' or 'load'."));
         }
         return writer;
+    }
+
+    public PreparedQuery.Writes writes() {
+        return writer == null ? PreparedQuery.Writes.NONE : writer.writes();
     }
 
     public Counters counters() {

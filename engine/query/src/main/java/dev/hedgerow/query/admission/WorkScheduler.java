@@ -55,17 +55,24 @@ public final class WorkScheduler {
     /** Runs work that mostly waits for I/O: it takes memory from the pool, and no slot. */
     public <T extends @Nullable Object> T runWithoutSlot(
             String owner, Function<ResourceAccount, T> work) {
-        return run(new Account(owner, "", clock.deadline(Duration.ZERO)), work);
+        return run(lease(owner), work);
     }
 
-    private <T extends @Nullable Object> T run(Account account, Function<ResourceAccount, T> work) {
-        try {
+    /** Memory from the pool that outlasts a call, until it is closed. */
+    public interface Lease extends ResourceAccount, AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Memory for an open transaction. It takes no slot. */
+    public Lease lease(String owner) {
+        return new Account(owner, "", clock.deadline(Duration.ZERO));
+    }
+
+    private static <T extends @Nullable Object> T run(
+            Lease account, Function<ResourceAccount, T> work) {
+        try (account) {
             return work.apply(account);
-        } finally {
-            account.leave();
-            if (account.taken > 0) {
-                pool.give(account.owner, account.taken);
-            }
         }
     }
 
@@ -94,7 +101,7 @@ public final class WorkScheduler {
         return slots.stalled();
     }
 
-    private final class Account implements ResourceAccount {
+    private final class Account implements Lease {
         private final String owner;
         private final String graph;
         private final Deadline deadline;
@@ -123,6 +130,15 @@ public final class WorkScheduler {
             if (hasSlot) {
                 hasSlot = false;
                 slots.leave();
+            }
+        }
+
+        @Override
+        public void close() {
+            leave();
+            if (taken > 0) {
+                pool.give(owner, taken);
+                taken = 0;
             }
         }
 

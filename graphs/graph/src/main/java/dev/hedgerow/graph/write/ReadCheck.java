@@ -41,6 +41,9 @@ import java.util.Set;
  * whole type. That can be coarser, because it only repeats the transaction and not the statement.
  */
 public final class ReadCheck {
+    /** A larger read set is a read of all rows for the store, which bounds its conflict ranges. */
+    private static final int CONFLICTS_MAX = 50_000;
+
     private final CommitTimestamp at;
     private final RowMapper rowMapper;
     private final Map<Integer, EntityType> types = new HashMap<>();
@@ -82,7 +85,12 @@ public final class ReadCheck {
             RowMapper rowMapper,
             ReadSet reads) {
         var check = new ReadCheck(reads, rowMapper);
-        check.depend(tx, new BranchKeys(graph, branch.number()));
+        var space = new BranchKeys(graph, branch.number());
+        if (reads.size() > CONFLICTS_MAX) {
+            space.rows().forEach(tx::addReadConflict);
+        } else {
+            check.depend(tx, space);
+        }
         BranchOverlay now = BranchOverlay.snapshot(graph, branch, tx);
         Set<String> changed = new HashSet<>();
         var _ =

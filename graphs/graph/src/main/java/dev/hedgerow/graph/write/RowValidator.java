@@ -117,26 +117,39 @@ public final class RowValidator {
     /** Adds a change that a statement computed. Its values are typed, and its keys are complete. */
     public void add(Change change) {
         switch (change) {
+            case Change.OfNode node ->
+                    add(
+                            change,
+                            ref(change),
+                            node.before().map(Node::values),
+                            node.after().map(Node::values));
+            case Change.OfEdge edge ->
+                    add(
+                            change,
+                            ref(change),
+                            edge.before().map(Edge::values),
+                            edge.after().map(Edge::values));
+        }
+    }
+
+    /** The stored key of the entity of a change that a statement computed. */
+    public static Ref ref(Change change) {
+        return switch (change) {
             case Change.OfNode node -> {
                 Node any = node.after().or(node::before).orElseThrow();
-                var ref =
-                        new NodeRef(
-                                any.type().number(),
-                                EntityKeyCodec.encode(any.type().key(), any.key()));
-                add(change, ref, node.before().map(Node::values), node.after().map(Node::values));
+                yield new NodeRef(
+                        any.type().number(), EntityKeyCodec.encode(any.type().key(), any.key()));
             }
             case Change.OfEdge edge -> {
                 Edge any = edge.after().or(edge::before).orElseThrow();
                 EdgeType type = any.type();
-                var ref =
-                        new EdgeRef(
-                                type.number(),
-                                EntityKeyCodec.encode(type.from().key(), any.from()),
-                                EntityKeyCodec.encode(type.to().key(), any.to()),
-                                EntityKeyCodec.encode(type.key(), any.key()));
-                add(change, ref, edge.before().map(Edge::values), edge.after().map(Edge::values));
+                yield new EdgeRef(
+                        type.number(),
+                        EntityKeyCodec.encode(type.from().key(), any.from()),
+                        EntityKeyCodec.encode(type.to().key(), any.to()),
+                        EntityKeyCodec.encode(type.key(), any.key()));
             }
-        }
+        };
     }
 
     private void add(

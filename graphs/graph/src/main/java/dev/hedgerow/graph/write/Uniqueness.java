@@ -104,13 +104,16 @@ public final class Uniqueness {
     }
 
     private Optional<Ref> holder(Key key, Claim claim) {
-        return branchOverlay.get(space -> space.rebased(key)).map(entry -> decode(claim, entry));
+        return branchOverlay
+                .get(space -> space.rebased(key))
+                .map(entry -> holder(claim.entry().ref(), entry));
     }
 
-    private static Ref decode(Claim claim, Entry entry) {
+    /** The entity that a stored unique value names. It has the type of the claimant. */
+    public static Ref holder(Ref claimant, Entry entry) {
         Tuple holder = entry.tuple();
-        int type = claim.entry().ref().type();
-        return claim.entry().ref() instanceof NodeRef
+        int type = claimant.type();
+        return claimant instanceof NodeRef
                 ? new NodeRef(type, holder)
                 : new EdgeRef(type, holder.tuple(0), holder.tuple(1), holder.from(2));
     }

@@ -237,7 +237,29 @@ final class NodeMeters implements AutoCloseable {
                 .register(meters);
     }
 
+    private void registerTransactionMeters(MeterRegistry meters) {
+        Gauge.builder("hedgerow.transactions.open", () -> queries.transactions().open())
+                .description("Open Cypher transactions that write or are serializable")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.locks.held", () -> queries.transactions().locks())
+                .description("Locks of Cypher transactions")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.locks.waiting", () -> queries.transactions().waiting())
+                .description("Statements that wait for a lock")
+                .strongReference(true)
+                .register(meters);
+        FunctionCounter.builder(
+                        "hedgerow.locks.deadlocks",
+                        queries,
+                        each -> (double) each.transactions().deadlocks())
+                .description("Transactions that failed in a deadlock")
+                .register(meters);
+    }
+
     private void registerQueryMeters(MeterRegistry meters) {
+        registerTransactionMeters(meters);
         FunctionCounter.builder("hedgerow.query.helpers", queries, each -> (double) each.helpers())
                 .description("Threads that long queries have started on idle CPUs")
                 .register(meters);

@@ -1,17 +1,49 @@
 package dev.hedgerow.simulation.update;
 
+import dev.hedgerow.simulation.InvariantViolation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The graph as maps. It executes statements one after the other. */
 final class CounterModel {
     private final Map<Long, Long> counters = new TreeMap<>();
     private final Map<Long, Long> totals = new TreeMap<>();
     private final TreeSet<String> links = new TreeSet<>();
+
+    /** The graph with some {@link #content}. */
+    static CounterModel of(Collection<String> content) {
+        var model = new CounterModel();
+        for (String row : content) {
+            String[] words = row.split(":? ", -1);
+            boolean isNew =
+                    switch (words[0]) {
+                        case "Counter" ->
+                                model.counters.put(Long.valueOf(words[1]), Long.valueOf(words[2]))
+                                        == null;
+                        case "Total" ->
+                                model.totals.put(Long.valueOf(words[1]), Long.valueOf(words[2]))
+                                        == null;
+                        default -> model.links.add(words[1]);
+                    };
+            InvariantViolation.unless(isNew, "the key of %s is twice in %s", row, content);
+        }
+        for (String link : model.links) {
+            InvariantViolation.unless(
+                    Stream.of(link.split("->", -1))
+                            .map(Long::valueOf)
+                            .allMatch(model.counters::containsKey),
+                    "%s has lost a node in %s",
+                    link,
+                    content);
+        }
+        return model;
+    }
 
     /** All nodes and edges as text. */
     List<String> content() {

@@ -31,7 +31,7 @@ final class UpdateCheck {
     }
 
     void run() {
-        Map<CommitTimestamp, String> log = log();
+        Map<CommitTimestamp, String> log = log(graph);
         var model = new CounterModel();
         for (Acknowledged each : history.inOrder()) {
             if (each.changed()) {
@@ -59,7 +59,7 @@ final class UpdateCheck {
                     model.content());
         }
         InvariantViolation.unless(log.isEmpty(), "commits without a statement: %s", log);
-        List<String> stored = stored();
+        List<String> stored = stored(graph);
         InvariantViolation.unless(
                 stored.equals(model.content()),
                 "the graph has %s, and the model %s",
@@ -68,7 +68,7 @@ final class UpdateCheck {
     }
 
     /** The authors of all commits after the first one, which created the graph. */
-    private Map<CommitTimestamp, String> log() {
+    static Map<CommitTimestamp, String> log(Graph graph) {
         var all = new LinkedHashMap<CommitTimestamp, String>();
         List<Commit> page = graph.log("main", Optional.empty(), PAGE);
         while (!page.isEmpty()) {
@@ -79,7 +79,7 @@ final class UpdateCheck {
         return all;
     }
 
-    private List<String> stored() {
+    static List<String> stored(Graph graph) {
         var all = new ArrayList<String>();
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             for (Node node : view.nodes(view.schema().node("Counter").orElseThrow())) {

@@ -28,21 +28,24 @@ final class UpdateWorkload implements Workload {
     private static final Phases PHASES =
             new Phases(5, Duration.ofMillis(40), Duration.ofSeconds(1), 60);
     private static final long GRAPH_BYTES = 16L << 20;
-    private static final CreateGraph GRAPH =
+    static final CreateGraph GRAPH =
             new CreateGraph("tenant", "counters", Statement.SCHEMA, "test.pg", FOUNDER);
 
     static {
         FirstQueries.run(
                 Statement.SCHEMA,
-                Stream.of(Statement.Kind.values())
-                        .map(kind ->
-                                new Statement(
-                                                kind,
-                                                List.of(Statement.Kind.values()).indexOf(kind),
-                                                1,
-                                                2,
-                                                3)
-                                        .request())
+                Stream.concat(
+                                Stream.of(Statement.Kind.values())
+                                        .map(kind ->
+                                                new Statement(
+                                                                kind,
+                                                                List.of(Statement.Kind.values())
+                                                                        .indexOf(kind),
+                                                                1,
+                                                                2,
+                                                                3)
+                                                        .request()),
+                                Stream.of(TransactionClient.CONTENT))
                         .toList());
     }
 
@@ -67,7 +70,7 @@ final class UpdateWorkload implements Workload {
         }
     }
 
-    private static Queries queries(Store store, Graphs graphs, Environment environment) {
+    static Queries queries(Store store, Graphs graphs, Environment environment) {
         return new Queries(
                 store,
                 graphs,

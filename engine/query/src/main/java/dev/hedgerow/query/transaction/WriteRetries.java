@@ -1,4 +1,4 @@
-package dev.hedgerow.query;
+package dev.hedgerow.query.transaction;
 
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -10,13 +10,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
- * Commits changes, and computes them again after a conflict: first optimistically, then in
- * {@linkplain WriteTurns turns}.
+ * Commits changes, and computes them again after a conflict that no lock prevents: first
+ * optimistically, then in {@linkplain WriteTurns turns}.
  */
-final class WriteRetries {
+public final class WriteRetries {
     /** Attempts before a write takes a turn. */
     private static final int OPTIMISTIC = 2;
 
@@ -31,7 +30,20 @@ final class WriteRetries {
     private final WriteTurns turns;
     private final Environment environment;
 
-    WriteRetries(Environment environment) {
+    /** Computes the changes of a write from the newest commit. */
+    @FunctionalInterface
+    public interface Attempts<T> {
+        /**
+         * @param isInTurn if so, it must not wait for a lock: the commit of its holder can wait for
+         *     the turn
+         */
+        WriteAttempt<T> next(boolean isInTurn);
+
+        /** Waits for the locks that the last attempt did not get. */
+        default void beforeTurn() {}
+    }
+
+    public WriteRetries(Environment environment) {
 
         this.turns = new WriteTurns(environment.clock());
         this.environment = environment;
@@ -40,23 +52,22 @@ final class WriteRetries {
     /**
      * Commits the first attempt, or one of the next ones.
      *
-     * @param next computes the changes from the newest commit
+     * @throws HedgerowException TRANSACTION_CONFLICT after the last attempt; those of {@link
+     *     WriteTurns#inTurn}
      */
-    <T> T run(
-            WriteTurns.Branch branch,
-            WriteTurns.WaitLimit limit,
-            WriteAttempt<T> first,
-            Supplier<WriteAttempt<T>> next) {
+    public <T> T run(WriteTurns.Branch branch, WriteTurns.WaitLimit limit, Attempts<T> attempts) {
         Set<String> used = new HashSet<>();
-        Optional<T> result = optimistic(branch, limit, first, used);
+        Optional<T> result = optimistic(branch, limit, attempts.next(false), used);
         for (int attempt = 1; result.isEmpty() && attempt < ATTEMPTS; attempt++) {
             if (attempt != OPTIMISTIC) {
                 backOff(attempt, limit.deadline());
             }
-            result =
-                    attempt < OPTIMISTIC
-                            ? optimistic(branch, limit, next.get(), used)
-                            : turns.inTurn(branch, used, limit, () -> commit(next.get(), used));
+            if (attempt < OPTIMISTIC) {
+                result = optimistic(branch, limit, attempts.next(false), used);
+            } else {
+                attempts.beforeTurn();
+                result = turns.inTurn(branch, used, limit, () -> commit(attempts.next(true), used));
+            }
         }
         return result.orElseThrow(() ->
                 HedgerowException.of(
@@ -86,7 +97,7 @@ final class WriteRetries {
     }
 
     /** The writes that have a turn or wait for one. */
-    int queued() {
+    public int queued() {
         return turns.size();
     }
 

@@ -1,0 +1,49 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.table.TableEditor;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.GraphView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves the private version of a transaction to a later commit of its branch. The caller has
+ * checked that those commits do not conflict with the transaction's changes, so both can be applied
+ * in either order, and it takes the cheaper one.
+ */
+public final class PrivateVersions {
+    private PrivateVersions() {}
+
+    /** Whether a version contains the commit of an earlier one, with no erasure between them. */
+    public static boolean descends(GraphVersion later, GraphVersion earlier) {
+        return later.lineage().epoch() == earlier.lineage().epoch()
+                && later.lineage().commonUntil(earlier.lineage()).equals(earlier.commit());
+    }
+
+    /**
+     * Applies the commits up to a view to a private version. Its entities keep their numbers.
+     *
+     * @param check is called again and again; it can end the work with an exception
+     * @return empty if the commits and their rows are more than {@code costMax}, or change the
+     *     schema
+     */
+    public static Optional<GraphVersion> following(
+            GraphVersion own, GraphView view, long costMax, Runnable check) {
+        if (own.schema().version() != view.schema().version()) {
+            return Optional.empty();
+        }
+        return view.distanceFrom(own.lineage(), costMax)
+                .flatMap(_ -> view.changesFrom(own.lineage()))
+                .map(changes ->
+                        new GraphVersion(
+                                view.lineage(),
+                                TableEditor.apply(own.tables(), changes, check),
+                                own.size(),
+                                own.file()));
+    }
+
+    /** Applies the changes of a transaction to a committed version. */
+    public static GraphVersion rebased(GraphVersion head, List<Change> changes, Runnable check) {
+        return head.with(TableEditor.apply(head.tables(), changes, check));
+    }
+}

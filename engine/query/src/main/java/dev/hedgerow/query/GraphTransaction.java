@@ -1,0 +1,179 @@
+package dev.hedgerow.query;
+
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.QueryExecutor.Call;
+import dev.hedgerow.query.admission.WriteTurns;
+import dev.hedgerow.query.transaction.Workspace;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction of a session on one branch, commit or time. Its statements see its own changes,
+ * which become one commit. One thread uses it. After a failure or a commit, it can only be closed.
+ *
+ * <p>At read committed, each statement sees the commits before it, and until the first write that
+ * is what readers of the branch see: its release, if it has one. A statement that writes waits for
+ * the locks of other transactions, and runs again if they changed what it writes. A serializable
+ * transaction reads the head as it was at its first statement, and fails if a commit has changed
+ * what it read before it commits changes.
+ *
+ * <p>The package {@code transaction} has the protocol.
+ */
+public final class GraphTransaction implements AutoCloseable {
+    private static final WriteAccess.Author READER =
+            new WriteAccess.Author("", "", Optional.empty());
+
+    private final QueryExecutor executor;
+    private final Graph graph;
+    private final ViewAddress at;
+    private final Options options;
+    private @Nullable Workspace workspace;
+    private Optional<CommitTimestamp> committed = Optional.empty();
+
+    /** How many statements a transaction has. */
+    public enum Kind {
+        /** One, which commits itself. */
+        AUTO_COMMIT,
+        EXPLICIT,
+        /** Any number, and the caller refuses those that write. */
+        READ_ONLY
+    }
+
+    /**
+     * The settings of a transaction.
+     *
+     * @param owner the token whose share of memory and CPU it uses
+     * @param cancellation ends the running statement and all later ones
+     */
+    public record Options(
+            Kind kind, boolean isSerializable, String owner, Cancellation cancellation) {}
+
+    GraphTransaction(QueryExecutor executor, Graph graph, ViewAddress at, Options options) {
+        this.executor = executor;
+        this.graph = graph;
+        this.at = at;
+        this.options = options;
+    }
+
+    /**
+     * Begins a statement. One that writes has ended, and has its locks, when this returns. One that
+     * reads runs when its rows are asked for, on the version of this call. A {@linkplain
+     * QueryStream#command command} is left to the caller.
+     *
+     * @param request with a {@code minCommit} that a release hides, it reads the head
+     * @throws HedgerowException those of {@link Queries#run}; LOCKED after a minute's wait for a
+     *     lock
+     */
+    public QueryStream run(QueryRequest request, WriteAccess access) {
+        Call call =
+                executor.call(
+                        graph,
+                        at,
+                        request.chargedTo(options.owner()),
+                        options.cancellation(),
+                        true);
+        QueryExecutor.Plan plan =
+                executor.admitted(call, each -> executor.plan(each, version(each)));
+        PreparedQuery query = plan.query();
+        Optional<SchemaRule.Command> command = query.command(request.parameters());
+        if (command.isPresent()) {
+            return QueryStream.of(plan, command);
+        }
+        boolean recordsReads = isSerializable() && options.kind() == Kind.EXPLICIT;
+        if (!query.isUpdate() && !recordsReads) {
+            return executor.stream(call, plan);
+        }
+        Workspace own = workspace(Update.branch(call));
+        Update.Result result =
+                executor.tracked(
+                        call,
+                        query.isUpdate() ? access : _ -> READER,
+                        (tracked, allowed) -> {
+                            var update = new Update(executor, tracked, own, allowed);
+                            Update.Result last =
+                                    options.kind() == Kind.AUTO_COMMIT
+                                            ? update.runAndCommit()
+                                            : update.run();
+                            tracked.log().ended(last.answer().rows().size());
+                            return last;
+                        });
+        committed = result.answer().committed().map(WriteOutcome.Committed::commit);
+        return QueryStream.of(query, result, () -> own.release(result.bytes()));
+    }
+
+    private boolean isSerializable() {
+        return options.isSerializable() && at instanceof ViewAddress.Head;
+    }
+
+    private Workspace workspace(String branch) {
+        if (workspace == null) {
+            workspace =
+                    executor.workspace(graph, branch, options.isSerializable(), options.owner());
+        }
+        return workspace;
+    }
+
+    private GraphVersion version(Call call) {
+        if (workspace != null || (isSerializable() && options.kind() != Kind.AUTO_COMMIT)) {
+            Workspace own = workspace(Update.branch(call));
+            GraphVersion version = own.snapshot(call.deadline(), call.account());
+            if (options.kind() == Kind.READ_ONLY) {
+                own.pin();
+            }
+            return version;
+        }
+        GraphVersion released = executor.version(call);
+        return call.request()
+                        .minCommit()
+                        .filter(wanted -> wanted.isAfter(released.commit()))
+                        .isPresent()
+                ? executor.version(call, at)
+                : released;
+    }
+
+    /**
+     * Commits the changes of an explicit transaction. An unknown outcome is looked up if the author
+     * has an idempotency key.
+     *
+     * @param access is asked again, because rights can have changed
+     * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID; OUTCOME_UNKNOWN
+     */
+    public void commit(WriteAccess access, Duration timeout) {
+        Workspace own = workspace;
+        if (own != null && options.kind() != Kind.AUTO_COMMIT) {
+            var limit =
+                    new WriteTurns.WaitLimit(
+                            executor.environment().clock().deadline(timeout),
+                            options.cancellation()::isRequested);
+            committed =
+                    own.commit(
+                                    () ->
+                                            new Workspace.Signature(
+                                                    access.allow(own.branch()), "", true),
+                                    limit)
+                            .map(WriteOutcome.Committed::commit);
+        }
+    }
+
+    /** The commit of the transaction; empty before it, and if nothing has changed. */
+    public Optional<CommitTimestamp> committed() {
+        return committed;
+    }
+
+    /** Drops the changes that are not committed, and returns all locks. */
+    @Override
+    public void close() {
+        if (workspace != null) {
+            workspace.close();
+            workspace = null;
+        }
+    }
+}

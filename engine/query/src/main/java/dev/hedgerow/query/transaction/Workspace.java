@@ -1,0 +1,439 @@
+package dev.hedgerow.query.transaction;
+
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.columns.PrivateVersions;
+import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Statement;
+import dev.hedgerow.graph.Statement.ReadSet;
+import dev.hedgerow.graph.UniqueClaims;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.Queries.WriteAttempt;
+import dev.hedgerow.query.WriteAccess;
+import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteTurns;
+import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The private version, the writes and the locks of one transaction on a branch. One thread uses it.
+ * It commits once.
+ *
+ * <p>At read committed, each statement first moves the private version to the head of the branch. A
+ * serializable transaction keeps the snapshot of its first statement, and its commit validates
+ * everything that it has read.
+ */
+public final class Workspace implements AutoCloseable {
+    /** Executions of one statement. Each follows a commit of another transaction. */
+    private static final int EXECUTIONS_MAX = 1_000;
+
+    /** Of a lock with its entry, and of an entry in a read set. */
+    private static final int ENTRY_BYTES = 160;
+
+    private static final Duration LOOKUP_MAX = Duration.ofSeconds(20);
+    private static final Duration LOOKUP_PAUSE = Duration.ofMillis(100);
+
+    private final Shared shared;
+    private final Graph graph;
+    private final WriteTurns.Branch branch;
+    private final boolean isSerializable;
+    private final LockTable.Owner locks;
+    private final WorkScheduler.Lease memory;
+    private final List<ReadSet> reads = new ArrayList<>();
+
+    private WriteSet writes = new WriteSet();
+    private UniqueClaims claims;
+    private @Nullable GraphVersion version;
+    private Runnable releaseVersion = () -> {};
+
+    /** The locks that a statement did not get during its turn. */
+    private List<LockTable.Request> missing = List.of();
+
+    /** The memory of the last execution. */
+    private long draftBytes;
+
+    private boolean wasRejected;
+
+    /** What all transactions of a node use. */
+    public record Shared(
+            GraphVersions versions,
+            LockTable locks,
+            WriteRetries retries,
+            WorkScheduler scheduler,
+            Clock clock) {}
+
+    /**
+     * What a commit records besides its rows.
+     *
+     * @param text tells the request from others with the same idempotency key
+     * @param resolvesOutcome whether a commit with an unknown outcome is repeated with its key,
+     *     because the client cannot do that
+     */
+    public record Signature(WriteAccess.Author author, String text, boolean resolvesOutcome) {}
+
+    /** A result with its commit; empty if there was nothing to commit. */
+    public record Outcome<T>(T result, Optional<Committed> commit) {}
+
+    /**
+     * @param owner the token whose working memory it uses
+     */
+    public Workspace(
+            Shared shared, Graph graph, String branch, boolean isSerializable, String owner) {
+        this.shared = shared;
+        this.graph = graph;
+        this.branch = new WriteTurns.Branch(graph.id(), branch);
+        this.isSerializable = isSerializable;
+        this.claims = graph.uniqueClaims();
+        this.memory = shared.scheduler().lease(owner);
+        this.locks = shared.locks().open(this.branch);
+    }
+
+    public String branch() {
+        return branch.name();
+    }
+
+    /**
+     * The version for the next execution of a statement.
+     *
+     * @throws HedgerowException TRANSACTION_CONFLICT if a writer that takes no locks has changed
+     *     what the transaction has written
+     */
+    public GraphVersion snapshot(Deadline deadline, ResourceAccount account) {
+        if (version != null && !reads.isEmpty()) {
+            return version;
+        }
+        locks.beforeSnapshot();
+        GraphVersion head = head(deadline, account);
+        return use(writes.isEmpty() ? head : followed(current(), head, account));
+    }
+
+    /**
+     * Keeps the present snapshot for all further statements of a serializable transaction that only
+     * reads.
+     */
+    public void pin() {
+        if (reads.isEmpty()) {
+            reads.add(writes.dependencies(current().schema(), current().commit()));
+        }
+    }
+
+    private GraphVersion head(Deadline deadline, ResourceAccount account) {
+        return shared.versions().get(graph, new ViewAddress.Head(branch.name()), deadline, account);
+    }
+
+    private GraphVersion current() {
+        return Objects.requireNonNull(version);
+    }
+
+    private GraphVersion use(GraphVersion next) {
+        if (!next.equals(version)) {
+            Runnable release = shared.versions().hold(graph.id(), next);
+            releaseVersion.run();
+            releaseVersion = release;
+            version = next;
+        }
+        return next;
+    }
+
+    private GraphVersion followed(GraphVersion own, GraphVersion head, ResourceAccount account) {
+        requireAncestor(own, head);
+        if (own.commit().equals(head.commit())) {
+            return own;
+        }
+        boolean isSameSchema = own.schema().version() == head.schema().version();
+        if (!isSameSchema && !writes.fits(own.schema(), head.schema())) {
+            throw conflict("the schema of what it writes");
+        }
+        try (GraphView view =
+                graph.view(new ViewAddress.AtTimestamp(branch.name(), head.commit()))) {
+            Optional<EntityKey> changed =
+                    view.findChangedSince(own.commit(), key -> writes.conflictsWith(key, view));
+            if (changed.isPresent()) {
+                throw conflict(changed.get());
+            }
+            if (!isSameSchema) {
+                claims = graph.uniqueClaims();
+                claims.add(head.schema(), writes.rows());
+            }
+            return PrivateVersions.following(own, view, writes.size(), account::checkpoint)
+                    .orElseGet(() ->
+                            PrivateVersions.rebased(head, writes.rows(), account::checkpoint));
+        }
+    }
+
+    private static void requireAncestor(GraphVersion own, GraphVersion head) {
+        if (!PrivateVersions.descends(head, own)) {
+            throw conflict("the history of its branch");
+        }
+    }
+
+    private static HedgerowException conflict(Object what) {
+        return HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "Another commit has changed %s during the transaction. Nothing was written. Run it again."
+                        .formatted(what));
+    }
+
+    /**
+     * Runs a statement of an explicit transaction until it has its locks and its snapshot is not
+     * outdated. After a failure, the transaction must be closed.
+     *
+     * @param execution calls {@link #snapshot}, and holds a query slot only until it returns
+     * @throws HedgerowException ROWS_INVALID for a unique value that is taken;
+     *     TRANSACTION_CONFLICT; LOCKED; those of the execution
+     */
+    public <T> T run(Supplier<Draft<T>> execution, WaitLimit limit) {
+        Draft<T> draft = locked(execution, limit, true).orElseThrow();
+        if (draft instanceof Draft.Executed<T> executed) {
+            claims.check(branch.name(), current().schema(), executed.changes().rows());
+            accept(executed);
+        }
+        locks.endStatement();
+        draftBytes = 0;
+        return draft.result();
+    }
+
+    /** Returns the memory of a result that the client has read. */
+    public void release(long bytes) {
+        memory.release(bytes);
+    }
+
+    /** Empty if it would have to wait, and must not. */
+    private <T> Optional<Draft<T>> locked(
+            Supplier<Draft<T>> execution, WaitLimit limit, boolean mayWait) {
+        for (int executions = 0; executions < EXECUTIONS_MAX; executions++) {
+            memory.release(draftBytes);
+            draftBytes = 0;
+            Draft<T> draft = execution.get();
+            if (!(draft instanceof Draft.Executed<T> executed)) {
+                return Optional.of(draft);
+            }
+            List<LockTable.Request> requests = requests(executed);
+            if (mayWait) {
+                locks.lock(requests, limit);
+            } else if (!locks.tryLock(requests)) {
+                missing = requests;
+                return Optional.empty();
+            }
+            if (!locks.isOutdated(current().commit())) {
+                return Optional.of(draft);
+            }
+            if (!reads.isEmpty()) {
+                break;
+            }
+        }
+        throw conflict("what a statement writes");
+    }
+
+    private List<LockTable.Request> requests(Draft.Executed<?> draft) {
+        WritableVersion.Changes changes = draft.changes();
+        List<LockTable.Request> requests =
+                LockRequests.of(
+                        changes,
+                        draft.merged(),
+                        claims.changedBy(current().schema(), changes.rows()));
+        long bytes =
+                draft.bytes()
+                        + (long) ENTRY_BYTES
+                                * (requests.size() + (isSerializable ? changes.reads().size() : 0));
+        memory.reserve(bytes);
+        draftBytes = bytes;
+        return requests;
+    }
+
+    private void accept(Draft.Executed<?> draft) {
+        writes.add(draft.changes());
+        if (isSerializable) {
+            reads.add(draft.changes().reads());
+        }
+        var _ = use(draft.changes().version());
+    }
+
+    /**
+     * Runs and commits a transaction of one statement. It also runs again after a conflict at the
+     * commit.
+     *
+     * @param signature of the last execution
+     * @throws HedgerowException ROWS_INVALID with every violation of the schema; those of {@link
+     *     #run} and {@link WriteRetries#run}
+     */
+    public <T> Outcome<T> runAndCommit(
+            Supplier<Draft<T>> execution, Supplier<Signature> signature, WaitLimit limit) {
+        return shared.retries()
+                .run(
+                        branch,
+                        limit,
+                        new WriteRetries.Attempts<Outcome<T>>() {
+                            @Override
+                            public WriteAttempt<Outcome<T>> next(boolean isInTurn) {
+                                writes = new WriteSet();
+                                reads.clear();
+                                return locked(execution, limit, !isInTurn)
+                                        .map(draft -> attempt(draft, signature))
+                                        .orElseGet(() ->
+                                                new WriteAttempt<>(
+                                                        Set::of, Set.of(), Optional::empty));
+                            }
+
+                            @Override
+                            public void beforeTurn() {
+                                locks.lock(missing, limit);
+                                missing = List.of();
+                            }
+                        });
+    }
+
+    private <T> WriteAttempt<Outcome<T>> attempt(Draft<T> draft, Supplier<Signature> signature) {
+        return switch (draft) {
+            case Draft.Replayed<T>(T result, Committed commit) ->
+                    WriteAttempt.done(new Outcome<>(result, Optional.of(commit)));
+            case Draft.Executed<T> executed -> {
+                accept(executed);
+                yield writes.size() == 0 && !isSerializable
+                        ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
+                        : attempt(
+                                signature.get(),
+                                commit -> new Outcome<>(draft.result(), Optional.of(commit)));
+            }
+        };
+    }
+
+    private Optional<Committed> nothingToCommit() {
+        locks.unlock(Optional.empty());
+        return Optional.empty();
+    }
+
+    private <T> WriteAttempt<T> attempt(Signature signature, Function<Committed, T> result) {
+        ReadSet read =
+                isSerializable
+                        ? ReadSet.union(reads)
+                        : writes.dependencies(current().schema(), current().commit());
+        return new WriteAttempt<>(
+                read::touchedTypes, writes.types(), () -> tryCommit(signature, read).map(result));
+    }
+
+    /**
+     * Commits an explicit transaction.
+     *
+     * @return empty if it has changed nothing
+     * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID with every violation of the
+     *     schema; OUTCOME_UNKNOWN
+     */
+    public Optional<Committed> commit(Supplier<Signature> signature, WaitLimit limit) {
+        if (writes.size() == 0) {
+            return nothingToCommit();
+        }
+        Signature signed = signature.get();
+        var isFirst = new AtomicBoolean(true);
+        // only a new schema, or the store's coarser conflicts, make a further attempt succeed
+        return Optional.of(
+                shared.retries()
+                        .run(
+                                branch,
+                                limit,
+                                _ -> {
+                                    if (!isSerializable) {
+                                        var _ =
+                                                snapshot(
+                                                        limit.deadline(),
+                                                        ResourceAccount.UNLIMITED);
+                                    } else if (isFirst.getAndSet(false)) {
+                                        requireAncestor(
+                                                current(),
+                                                head(limit.deadline(), ResourceAccount.UNLIMITED));
+                                    } else {
+                                        throw conflict("what was read");
+                                    }
+                                    return attempt(signed, commit -> commit);
+                                }));
+    }
+
+    /**
+     * Writes the commit, and offers the private version as the new head. Empty after a conflict.
+     */
+    private Optional<Committed> tryCommit(Signature signature, ReadSet read) {
+        WriteAccess.Author author = signature.author();
+        var write =
+                new Statement.Write(
+                        new Statement(signature.text(), read),
+                        branch.name(),
+                        current().schema().version(),
+                        writes.rows(),
+                        author.message(),
+                        author.actor(),
+                        author.idempotencyKey());
+        WriteOutcome outcome;
+        try {
+            outcome = graph.commit(write);
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.TRANSACTION_CONFLICT) {
+                return Optional.empty();
+            }
+            if (e.failure() != Failure.OUTCOME_UNKNOWN
+                    || !signature.resolvesOutcome()
+                    || author.idempotencyKey().isEmpty()) {
+                throw e;
+            }
+            outcome = repeated(write, e);
+        }
+        if (outcome instanceof WriteOutcome.Conflict || isWorthAnotherAttempt(outcome)) {
+            return Optional.empty();
+        }
+        Committed committed = outcome.orThrow();
+        shared.versions().adopt(graph, branch.name(), current(), committed);
+        locks.unlock(
+                committed.counts().total() == 0
+                        ? Optional.empty()
+                        : Optional.of(committed.commit()));
+        return Optional.of(committed);
+    }
+
+    /** A writer without locks can have taken a unique value that a {@code MERGE} would now find. */
+    private boolean isWorthAnotherAttempt(WriteOutcome outcome) {
+        if (isSerializable || wasRejected || !(outcome instanceof WriteOutcome.Rejected)) {
+            return false;
+        }
+        wasRejected = true;
+        return graph.head(branch.name()).isAfter(current().commit());
+    }
+
+    /** With its idempotency key, a commit is either replayed or made for the first time. */
+    private WriteOutcome repeated(Statement.Write write, HedgerowException unknown) {
+        Deadline deadline = shared.clock().deadline(LOOKUP_MAX);
+        while (!deadline.passed(shared.clock())) {
+            try {
+                return graph.commit(write);
+            } catch (HedgerowException e) {
+                shared.clock().sleep(LOOKUP_PAUSE);
+            }
+        }
+        throw unknown;
+    }
+
+    /** Drops what is not committed, and returns the locks and the memory. */
+    @Override
+    public void close() {
+        locks.close();
+        releaseVersion.run();
+        memory.close();
+    }
+}

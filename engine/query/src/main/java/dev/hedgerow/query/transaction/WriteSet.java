@@ -1,0 +1,156 @@
+package dev.hedgerow.query.transaction;
+
+import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.Statement.ReadSet;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the statements of a transaction have written, and which commits of others conflict with
+ * that.
+ */
+final class WriteSet {
+    /** One change for each entity, from its committed state to its last one. */
+    private final Map<EntityKey, Change> rows = new LinkedHashMap<>();
+
+    private final Set<EntityKey> touched = new LinkedHashSet<>();
+    private final Set<EntityKey.NodeKey> deleted = new LinkedHashSet<>();
+
+    /** The ends of new relationships. */
+    private final Set<EntityKey.NodeKey> linked = new HashSet<>();
+
+    /** The nodes of a relationship that a change inserts. */
+    static List<EntityKey.NodeKey> newEnds(Change change) {
+        return change instanceof Change.OfEdge edge && edge.kind() == Change.Kind.INSERTED
+                ? ends(edge.after().orElseThrow().type(), edge.key())
+                : List.of();
+    }
+
+    private static List<EntityKey.NodeKey> ends(EdgeType type, EntityKey.EdgeKey edge) {
+        return List.of(
+                new EntityKey.NodeKey(type.from().name(), edge.from()),
+                new EntityKey.NodeKey(type.to().name(), edge.to()));
+    }
+
+    void add(WritableVersion.Changes changes) {
+        touched.addAll(changes.touched());
+        for (Change change : changes.rows()) {
+            rows.merge(change.key(), change, WriteSet::combined);
+            touched.add(change.key());
+            linked.addAll(newEnds(change));
+            if (change instanceof Change.OfNode node && node.kind() == Change.Kind.DELETED) {
+                deleted.add(node.key());
+            }
+        }
+    }
+
+    /** Null if the second change undoes the first. */
+    private static @Nullable Change combined(Change first, Change second) {
+        if (first instanceof Change.OfNode old && second instanceof Change.OfNode now) {
+            return old.before().map(Node::values).equals(now.after().map(Node::values))
+                    ? null
+                    : new Change.OfNode(
+                            kind(old.before(), now.after()), now.key(), old.before(), now.after());
+        }
+        var old = (Change.OfEdge) first;
+        var now = (Change.OfEdge) second;
+        return old.before().map(Edge::values).equals(now.after().map(Edge::values))
+                ? null
+                : new Change.OfEdge(
+                        kind(old.before(), now.after()), now.key(), old.before(), now.after());
+    }
+
+    private static Change.Kind kind(Optional<?> before, Optional<?> after) {
+        return before.isEmpty()
+                ? Change.Kind.INSERTED
+                : after.isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED;
+    }
+
+    /** Whether no entity was touched. */
+    boolean isEmpty() {
+        return touched.isEmpty();
+    }
+
+    int size() {
+        return rows.size();
+    }
+
+    List<Change> rows() {
+        return List.copyOf(rows.values());
+    }
+
+    /** The names of the types that change. */
+    Set<String> types() {
+        return rows.keySet().stream().map(EntityKey::type).collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether the rows mean the same in another version of the schema, for example one with a
+     * further index.
+     */
+    boolean fits(Schema own, Schema other) {
+        return types().stream().allMatch(name -> layout(own, name).equals(layout(other, name)));
+    }
+
+    private static Optional<List<Object>> layout(Schema schema, String name) {
+        return schema.node(name)
+                .<EntityType>map(type -> type)
+                .or(() -> schema.edge(name))
+                .map(type -> List.of(type.number(), type.properties(), type.key()));
+    }
+
+    /** Whether a commit that changed an entity conflicts. The view is one after that commit. */
+    boolean conflictsWith(EntityKey changed, GraphView view) {
+        return touched.contains(changed)
+                || switch (changed) {
+                    case EntityKey.NodeKey node ->
+                            linked.contains(node) && view.node(node).isEmpty();
+                    case EntityKey.EdgeKey edge ->
+                            !deleted.isEmpty()
+                                    && ends(view.schema().edge(edge.type()).orElseThrow(), edge)
+                                            .stream()
+                                            .anyMatch(deleted::contains);
+                };
+    }
+
+    /**
+     * The same conflicts for the commit, which itself checks that new relationships have their
+     * nodes.
+     */
+    ReadSet dependencies(Schema schema, CommitTimestamp at) {
+        var adjacencies = new ArrayList<ReadSet.Adjacency>();
+        for (EntityKey.NodeKey node : deleted) {
+            for (EdgeType type : schema.edges()) {
+                for (boolean outgoing : List.of(true, false)) {
+                    if (type.end(outgoing).name().equals(node.type())) {
+                        adjacencies.add(new ReadSet.Adjacency(type.name(), node.key(), outgoing));
+                    }
+                }
+            }
+        }
+        List<EntityKey> entities =
+                touched.stream()
+                        .filter(key ->
+                                schema.node(key.type()).isPresent()
+                                        || schema.edge(key.type()).isPresent())
+                        .toList();
+        return new ReadSet(at, Set.of(), entities, adjacencies, List.of());
+    }
+}

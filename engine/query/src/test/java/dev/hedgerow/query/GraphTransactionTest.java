@@ -1,0 +1,542 @@
+package dev.hedgerow.query;
+
+import static dev.hedgerow.query.QueryFixture.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.AlsoReplicated;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.GraphTransaction.Kind;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.testsupport.TestStores;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Transactions of several statements: locks, statement retries and validation. {@link
+ * TransactionMutantsTest} removes each protection.
+ */
+@AlsoReplicated
+@Timeout(120)
+class GraphTransactionTest {
+    private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+
+    private final Environment environment = Environment.system();
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
+    private final Graphs graphs = new Graphs(store, environment);
+    private final Graph graph =
+            graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
+    private final Queries queries = node();
+    private final Queries otherNode = node();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** No type has a key, so nothing but a lock prevents a duplicate. */
+    String schema(String rule) {
+        return """
+        node Item { k: I64? @index  n: I64? %s  x: I64? }
+        node User { mail: String? @unique }
+        node Log { n: I64? }
+        edge LINK: Item -> Item @multi
+        """
+                .formatted(rule);
+    }
+
+    private Queries node() {
+        return new Queries(
+                store,
+                graphs,
+                new Operations(store, environment),
+                QueryFixture.SETTINGS,
+                environment);
+    }
+
+    @AfterEach
+    void close() {
+        threads.shutdownNow();
+        Queries.Transactions left = queries.transactions();
+        long bytes = queries.load().bytes();
+        store.close();
+        assertThat(List.of(left.open(), left.locks(), left.waiting())).containsOnly(0);
+        assertThat(bytes).isZero();
+    }
+
+    private GraphTransaction begin(Queries node, Kind kind, boolean isSerializable) {
+        return node.begin(
+                graph,
+                ViewAddress.MAIN,
+                new GraphTransaction.Options(kind, isSerializable, "token", new Cancellation()));
+    }
+
+    final GraphTransaction begin() {
+        return begin(queries, Kind.EXPLICIT, false);
+    }
+
+    final GraphTransaction serializable() {
+        return begin(queries, Kind.EXPLICIT, true);
+    }
+
+    private static QueryRequest request(String cypher) {
+        return new QueryRequest(
+                cypher,
+                Map.of(),
+                Optional.empty(),
+                QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofSeconds(30)));
+    }
+
+    static String run(GraphTransaction transaction, String cypher) {
+        var all = new ArrayList<List<@Nullable Object>>();
+        var _ = transaction.run(request(cypher), ANN).run(all::addAll);
+        return all.toString();
+    }
+
+    static void commit(GraphTransaction transaction) {
+        transaction.commit(ANN, Duration.ofSeconds(30));
+    }
+
+    private String auto(Queries node, String cypher) {
+        try (var transaction = begin(node, Kind.AUTO_COMMIT, false)) {
+            return run(transaction, cypher);
+        }
+    }
+
+    final String auto(String cypher) {
+        return auto(queries, cypher);
+    }
+
+    /** Starts work, and returns when it waits for a lock. */
+    private <T> Future<T> blocked(Callable<T> work) {
+        int before = queries.transactions().waiting();
+        Future<T> future = threads.submit(work);
+        while (queries.transactions().waiting() == before) {
+            assertThat(future).as("waits for a lock").isNotDone();
+            environment.clock().sleep(Duration.ofMillis(1));
+        }
+        return future;
+    }
+
+    final void concurrently(int clients, IntConsumer work) throws Exception {
+        List<Future<?>> all =
+                IntStream.range(0, clients)
+                        .<Future<?>>mapToObj(client -> threads.submit(() -> work.accept(client)))
+                        .toList();
+        for (Future<?> each : all) {
+            each.get();
+        }
+    }
+
+    @Test
+    void statementsSeeTheirOwnChangesAndLaterCommitsAndAreOneCommit() {
+        try (var transaction = begin()) {
+            run(transaction, "UNWIND range(1, 5) AS k CREATE (:Item {k: k, n: 0})");
+            auto("CREATE (:Item {k: 6, n: 0})");
+            run(
+                    transaction,
+                    "MATCH (a:Item {k: 1}), (b:Item {k: 6}) CREATE (a)-[:LINK]->(b) SET b.n = 1");
+            auto("UNWIND range(7, 30) AS k CREATE (:Item {k: k, n: 0})");
+            run(transaction, "MATCH (a:Item {k: 2}) DELETE a");
+
+            assertThat(
+                            run(
+                                    transaction,
+                                    "MATCH (i:Item) RETURN count(i), sum(i.n), COUNT { ()-->() }"))
+                    .isEqualTo("[[29, 1, 1]]");
+            assertThat(auto("MATCH (i:Item) RETURN count(i), sum(i.n)")).isEqualTo("[[25, 0]]");
+            commit(transaction);
+        }
+
+        assertThat(auto(otherNode, "MATCH (i:Item) RETURN count(i), sum(i.n), COUNT { ()-->() }"))
+                .isEqualTo("[[29, 1, 1]]");
+        assertThat(graph.log("main", Optional.empty(), 10)).hasSize(4);
+    }
+
+    @Test
+    void clientsWithoutRetriesMergeAndIncrementOneNode() throws Exception {
+        concurrently(
+                20,
+                _ -> {
+                    for (int i = 0; i < 5; i++) {
+                        try (var transaction = begin()) {
+                            run(
+                                    transaction,
+                                    "MERGE (i:Item {k: 1}) SET i.n = coalesce(i.n, 0) + 1");
+                            commit(transaction);
+                        }
+                    }
+                });
+
+        assertThat(auto("MATCH (i:Item) RETURN count(i), sum(i.n)")).isEqualTo("[[1, 100]]");
+    }
+
+    @Test
+    void secondMergeOfAPatternWaitsAndFindsIt() throws Exception {
+        auto("CREATE (:Item {k: 1}), (:Item {k: 2})");
+        for (List<String> merges :
+                List.of(
+                        List.of("MERGE (:Item {k: 3})", "MERGE (:Item {k: 3.0})"),
+                        List.of(
+                                "MATCH (a:Item {k: 1}), (b:Item {k: 2}) MERGE (a)-[:LINK]-(b)",
+                                "MATCH (a:Item {k: 1}), (b:Item {k: 2}) MERGE (b)-[:LINK]-(a)"),
+                        List.of(
+                                "MATCH (a:Item {k: 1}) MERGE (a)-[:LINK]->(:Item {k: 4})",
+                                "MATCH (a:Item {k: 1}) MERGE (a)-[:LINK]->(:Item {k: 4})"))) {
+            try (var first = begin()) {
+                run(first, merges.getFirst());
+                Future<String> second = blocked(() -> auto(merges.getLast()));
+                commit(first);
+                second.get();
+            }
+        }
+
+        assertThat(auto("MATCH (i:Item) RETURN count(i), COUNT { ()-->() }")).isEqualTo("[[4, 2]]");
+    }
+
+    @Test
+    void writersThroughTwoNodesLoseNoUpdate() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0})");
+
+        concurrently(
+                8,
+                client ->
+                        IntStream.range(0, 10)
+                                .forEach(_ ->
+                                        auto(
+                                                client % 2 == 0 ? queries : otherNode,
+                                                "MATCH (i:Item {k: 1}) SET i.n = i.n + 1")));
+
+        assertThat(auto("MATCH (i:Item) RETURN i.n")).isEqualTo("[[80]]");
+    }
+
+    @Test
+    void writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit() {
+        auto("CREATE (:Item {k: 1, n: 0})");
+        for (Consumer<GraphTransaction> next :
+                List.<Consumer<GraphTransaction>>of(
+                        each -> run(each, "RETURN 1"), GraphTransactionTest::commit)) {
+            try (var transaction = begin()) {
+                run(transaction, "MATCH (i:Item) SET i.n = i.n + 100");
+                auto(otherNode, "MATCH (i:Item) SET i.n = i.n + 1");
+
+                refused(Failure.TRANSACTION_CONFLICT, () -> next.accept(transaction));
+            }
+        }
+
+        assertThat(auto("MATCH (i:Item) RETURN i.n")).isEqualTo("[[2]]");
+    }
+
+    @Test
+    void waitersReturnTheirSlotsAndOtherRowsStayWritable() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0}), (:Item {k: 2, n: 0})");
+        var waiters = new ArrayList<Future<String>>();
+        try (var holder = begin()) {
+            run(holder, "MATCH (i:Item {k: 1}) SET i.n = 100");
+            for (int i = 0; i < 3 * QueryFixture.SETTINGS.parallel(); i++) {
+                waiters.add(blocked(() -> auto("MATCH (i:Item {k: 1}) SET i.n = i.n + 1")));
+            }
+
+            auto("MATCH (i:Item {k: 2}) SET i.n = 1");
+            run(holder, "MATCH (i:Item {k: 2}) SET i.n = i.n + 1");
+            commit(holder);
+        }
+        for (Future<String> each : waiters) {
+            each.get();
+        }
+
+        assertThat(auto("MATCH (i:Item) RETURN i.n ORDER BY i.k")).isEqualTo("[[106], [2]]");
+    }
+
+    @Test
+    void clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock() throws Exception {
+        auto("CREATE (:Item {k: 0, n: 0})");
+        var linked = new CyclicBarrier(8);
+
+        concurrently(
+                8,
+                _ -> {
+                    try (var transaction = begin()) {
+                        run(transaction, "MATCH (hub:Item {k: 0}) CREATE (:Item)-[:LINK]->(hub)");
+                        await(linked);
+                        run(transaction, "MATCH (hub:Item {k: 0}) SET hub.n = hub.n + 1");
+                        commit(transaction);
+                    }
+                });
+
+        assertThat(auto("MATCH (hub:Item {k: 0}) RETURN hub.n, COUNT { (hub)<--() }"))
+                .isEqualTo("[[8, 8]]");
+    }
+
+    private static void await(CyclicBarrier barrier) {
+        try {
+            barrier.await(10, TimeUnit.SECONDS);
+        } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+            throw new AssertionError("another client is blocked", e);
+        }
+    }
+
+    @Test
+    void statementsThatWriteShuffledKeysDoNotDeadlock() throws Exception {
+        auto("UNWIND range(1, 10) AS k CREATE (:Item {k: k, n: 0})");
+
+        concurrently(
+                8,
+                _ -> {
+                    for (int i = 0; i < 5; i++) {
+                        try (var transaction = begin()) {
+                            // with a lock from an earlier statement, a deadlock would fail it
+                            run(transaction, "CREATE (:Log)");
+                            run(
+                                    transaction,
+                                    "UNWIND range(1, 10) AS k WITH k ORDER BY rand() MATCH (i:Item {k: k}) SET i.n = i.n + 1");
+                            commit(transaction);
+                        }
+                    }
+                });
+
+        assertThat(auto("MATCH (i:Item) RETURN min(i.n), max(i.n)")).isEqualTo("[[40, 40]]");
+    }
+
+    @Test
+    void lockOrderIsThatOfTheHashes() {
+        auto("UNWIND range(1, 10) AS k CREATE (:Item {k: k, n: 0})");
+        var held = new HashSet<Integer>();
+        for (String order : List.of("ASC", "DESC")) {
+            try (var holder = begin()) {
+                run(holder, "MATCH (i:Item {k: 3}) SET i.n = 1");
+                Future<String> waiter =
+                        blocked(() ->
+                                auto(
+                                        "MATCH (i:Item) WITH i ORDER BY i.k %s SET i.x = 1"
+                                                .formatted(order)));
+                held.add(queries.transactions().locks());
+                holder.close();
+                assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
+            }
+        }
+
+        assertThat(held).hasSize(1);
+    }
+
+    @Test
+    void deadlockFailsTheYoungestTransaction() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0}), (:Item {k: 2, n: 0})");
+        try (var older = begin();
+                var younger = begin()) {
+            run(older, "MATCH (i:Item {k: 1}) SET i.n = 1");
+            run(younger, "MATCH (i:Item {k: 2}) SET i.n = 2");
+            Future<HedgerowException> victim =
+                    blocked(() -> {
+                        try (younger) {
+                            return refused(
+                                    Failure.TRANSACTION_CONFLICT,
+                                    () -> run(younger, "MATCH (i:Item {k: 1}) SET i.n = 2"));
+                        }
+                    });
+
+            run(older, "MATCH (i:Item {k: 2}) SET i.n = 1");
+            commit(older);
+
+            assertThat(victim.get()).hasMessageStartingWith("Deadlock");
+        }
+        assertThat(auto("MATCH (i:Item) RETURN sum(i.n)")).isEqualTo("[[2]]");
+    }
+
+    /**
+     * In one of the two rounds, the statement holds the lock that the transaction asks for next.
+     */
+    @Test
+    void deadlockRestartsATransactionOfOneStatement() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0}), (:Item {k: 2, n: 0})");
+        for (int first = 1; first <= 2; first++) {
+            try (var transaction = begin()) {
+                run(transaction, "MATCH (i:Item {k: %d}) SET i.n = i.n + 1".formatted(first));
+                Future<String> single = blocked(() -> auto("MATCH (i:Item) SET i.n = i.n + 10"));
+
+                run(transaction, "MATCH (i:Item {k: %d}) SET i.n = i.n + 1".formatted(3 - first));
+                commit(transaction);
+                single.get();
+            }
+        }
+
+        assertThat(auto("MATCH (i:Item) RETURN i.n")).isEqualTo("[[22], [22]]");
+    }
+
+    @Test
+    void deletionWaitsForANewRelationshipAndThenFails() throws Exception {
+        auto("CREATE (:Item {k: 1}), (:Item {k: 2})");
+        try (var linker = begin()) {
+            run(linker, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
+            Future<HedgerowException> deleter =
+                    blocked(() ->
+                            refused(
+                                    Failure.CYPHER_INVALID,
+                                    () -> auto("MATCH (b:Item {k: 2}) DELETE b")));
+            commit(linker);
+
+            assertThat(deleter.get()).hasMessageContaining("has relationships");
+        }
+    }
+
+    @Test
+    void relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd() {
+        auto("CREATE (:Item {k: 1}), (:Item {k: 2})");
+        try (var deleter = begin()) {
+            run(deleter, "MATCH (b:Item {k: 2}) DELETE b");
+            auto(otherNode, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
+
+            refused(Failure.TRANSACTION_CONFLICT, () -> commit(deleter));
+        }
+
+        assertThat(auto("RETURN COUNT { ()-->() }")).isEqualTo("[[1]]");
+    }
+
+    /** The relationship commits between the last execution of the statement and its commit. */
+    @Test
+    void commitChecksTheRelationshipsOfADeletedNode() throws Exception {
+        auto("CREATE (:Item {k: 1}), (:Item {k: 2})");
+        Future<HedgerowException> deleter;
+        try (var holder = begin()) {
+            run(holder, "MATCH (b:Item {k: 2}) SET b.n = 1");
+            deleter =
+                    blocked(() ->
+                            refused(
+                                    Failure.CYPHER_INVALID,
+                                    () -> auto("MATCH (b:Item {k: 2}) DELETE b")));
+            auto(otherNode, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
+        }
+
+        assertThat(deleter.get()).hasMessageContaining("has relationships");
+    }
+
+    @Test
+    void writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0})");
+        Future<String> writer;
+        try (var holder = begin()) {
+            run(holder, "MATCH (i:Item) SET i.x = 1 REMOVE i.x");
+            writer = blocked(() -> auto("MATCH (i:Item) SET i.n = 1 RETURN i.n"));
+        }
+
+        assertThat(writer.get()).isEqualTo("[[1]]");
+    }
+
+    @Test
+    void queryOverRestWaitsForLocksUntilItsDeadline() {
+        auto("CREATE (:Item {k: 1, n: 0})");
+        var limits = QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofSeconds(1));
+        try (var holder = begin()) {
+            run(holder, "MATCH (i:Item) SET i.n = 1");
+
+            assertThat(
+                            refused(
+                                    Failure.DEADLINE_EXCEEDED,
+                                    () ->
+                                            queries.run(
+                                                    graph,
+                                                    ViewAddress.MAIN,
+                                                    new QueryRequest(
+                                                            "MATCH (i:Item) SET i.n = 2",
+                                                            Map.of(),
+                                                            Optional.empty(),
+                                                            limits),
+                                                    ANN)))
+                    .hasMessageContaining("another transaction has locked");
+        }
+    }
+
+    @Test
+    void duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet() throws Exception {
+        auto("CREATE (:User {mail: 'a'}), (:User {mail: 'b'})");
+        try (var first = begin();
+                var second = begin()) {
+            run(first, "MATCH (u:User {mail: 'a'}) SET u.mail = 'c'");
+            run(first, "MATCH (u:User {mail: 'b'}) SET u.mail = 'a'");
+            Future<HedgerowException> duplicate =
+                    blocked(() ->
+                            refused(
+                                    Failure.ROWS_INVALID,
+                                    () -> run(second, "CREATE (:User {mail: 'c'})")));
+            commit(first);
+
+            assertThat(duplicate.get()).hasMessageContaining("must be unique");
+        }
+        try (var own = begin()) {
+            run(own, "CREATE (:User {mail: 'b'})");
+            refused(Failure.ROWS_INVALID, () -> run(own, "CREATE (:User {mail: 'b'})"));
+        }
+    }
+
+    @Test
+    void serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot() {
+        try (var one = serializable();
+                var other = serializable()) {
+            run(one, "MATCH (i:Item) RETURN count(i)");
+            run(other, "MATCH (l:Log) RETURN count(l)");
+            run(one, "CREATE (:Log)");
+            run(other, "CREATE (:Item)");
+            auto("CREATE (:User)");
+
+            assertThat(run(one, "MATCH (n:Log|Item) RETURN count(n)")).isEqualTo("[[1]]");
+            commit(one);
+            refused(Failure.TRANSACTION_CONFLICT, () -> commit(other));
+        }
+    }
+
+    @Test
+    void transactionOutlastsANewIndexOnWhatItDoesNotWrite() {
+        try (var transaction = begin()) {
+            run(transaction, "CREATE (:Log {n: 1})");
+            var _ =
+                    store.transact(tx ->
+                            graph.changeSchema(
+                                    tx,
+                                    "main",
+                                    Schemas.parse("g.pg", schema("@index")),
+                                    Optional.empty(),
+                                    "bob"));
+            commit(transaction);
+        }
+
+        assertThat(auto("MATCH (l:Log) RETURN l.n")).isEqualTo("[[1]]");
+    }
+
+    @Test
+    void changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken() {
+        String large = "UNWIND range(1, 10000) AS k CREATE (:Log {n: k})";
+        try (var first = begin();
+                var second = begin()) {
+            for (int i = 0; i < 3; i++) {
+                run(first, large);
+            }
+
+            assertThat(refused(Failure.OVERLOADED, () -> run(second, large)))
+                    .hasMessageContaining("of this token");
+        }
+    }
+}

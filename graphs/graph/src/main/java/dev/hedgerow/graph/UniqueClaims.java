@@ -1,0 +1,150 @@
+package dev.hedgerow.graph;
+
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.write.RowValidator;
+import dev.hedgerow.graph.write.Uniqueness;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The unique values that the statements of an open transaction have taken and given up. It finds a
+ * duplicate at the statement that makes it. The commit checks them again. Not thread-safe.
+ */
+public final class UniqueClaims {
+    private final GraphContext context;
+
+    /** Empty for a value that was given up. */
+    private final Map<Value, Optional<Ref>> holders = new HashMap<>();
+
+    /**
+     * The entry of an entity in a unique constraint.
+     *
+     * @param type the number of the entity's type
+     */
+    public record Value(int type, Tuple values) {}
+
+    /** An entity takes a value, or gives it up. */
+    private record Move(Ref entity, Value value, boolean isTaken) {}
+
+    UniqueClaims(GraphContext context) {
+        this.context = context;
+    }
+
+    /** The values that some changes take or give up. */
+    public List<Value> changedBy(Schema schema, List<Change> changes) {
+        return moves(schema, changes).stream().map(Move::value).toList();
+    }
+
+    /** Adds changes without a check. */
+    public void add(Schema schema, List<Change> changes) {
+        moves(schema, changes)
+                .forEach(move ->
+                        holders.put(
+                                move.value(),
+                                move.isTaken() ? Optional.of(move.entity()) : Optional.empty()));
+    }
+
+    /**
+     * Adds the changes of a statement.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if another entity has one of their
+     *     values, in the transaction or at the head of the branch
+     */
+    public void check(String branch, Schema schema, List<Change> changes) {
+        List<Move> moves = moves(schema, changes);
+        if (moves.isEmpty()) {
+            return;
+        }
+        RowMapper rows = context.rows(schema.version());
+        try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
+            for (Move move : moves) {
+                Optional<Ref> known =
+                        holders.put(
+                                move.value(),
+                                move.isTaken() ? Optional.of(move.entity()) : Optional.empty());
+                if (move.isTaken()) {
+                    Objects.requireNonNullElseGet(known, () -> stored(head.layers(), move))
+                            .ifPresent(other -> refuse(rows, move, other));
+                }
+            }
+        }
+    }
+
+    private static Optional<Ref> stored(BranchOverlay head, Move move) {
+        return head.get(space -> space.unique(move.value().type(), move.value().values()))
+                .map(entry -> Uniqueness.holder(move.entity(), entry));
+    }
+
+    private static void refuse(RowMapper rows, Move move, Ref other) {
+        EntityKey key = rows.key(move.entity());
+        Violation violation =
+                Uniqueness.alike(
+                        key.toString(),
+                        key,
+                        rows.key(other),
+                        rows.describe(move.value().type(), move.value().values()));
+        var _ = new WriteOutcome.Rejected(List.of(violation), 1).orThrow();
+    }
+
+    /** Those that give up a value come first, so that two entities can exchange theirs. */
+    private List<Move> moves(Schema schema, List<Change> changes) {
+        RowMapper rows = context.rows(schema.version());
+        var moves = new ArrayList<Move>();
+        for (Change change : changes) {
+            switch (change) {
+                case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after) ->
+                        collect(
+                                rows.of(after.or(() -> before).orElseThrow().type()),
+                                change,
+                                before.map(Node::values),
+                                after.map(Node::values),
+                                moves);
+                case Change.OfEdge(_, _, Optional<Edge> before, Optional<Edge> after) ->
+                        collect(
+                                rows.of(after.or(() -> before).orElseThrow().type()),
+                                change,
+                                before.map(Edge::values),
+                                after.map(Edge::values),
+                                moves);
+            }
+        }
+        moves.sort(Comparator.comparing(Move::isTaken));
+        return moves;
+    }
+
+    private static void collect(
+            TypeRowCodec type,
+            Change change,
+            Optional<Map<Integer, Object>> before,
+            Optional<Map<Integer, Object>> after,
+            List<Move> moves) {
+        if (type.uniques().isEmpty()) {
+            return;
+        }
+        Ref ref = RowValidator.ref(change);
+        for (Constraint.Unique unique : type.uniques()) {
+            Optional<Tuple> old = type.unique(unique, ref, before.orElse(null));
+            Optional<Tuple> now = type.unique(unique, ref, after.orElse(null));
+            if (!old.equals(now)) {
+                old.ifPresent(
+                        values -> moves.add(new Move(ref, new Value(ref.type(), values), false)));
+                now.ifPresent(
+                        values -> moves.add(new Move(ref, new Value(ref.type(), values), true)));
+            }
+        }
+    }
+}
