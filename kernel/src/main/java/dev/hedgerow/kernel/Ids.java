@@ -1,6 +1,7 @@
 package dev.hedgerow.kernel;
 
 import dev.hedgerow.kernel.text.Base32;
+import java.util.UUID;
 
 /**
  * Generates ULID-like ids of 26 characters of {@link Base32}. The first ten encode wall-clock
@@ -35,6 +36,15 @@ public final class Ids {
         String suffix = Base32.encode(environment.random().nextLong()).substring(5);
         String more = Base32.encode(environment.random().nextLong()).substring(5);
         return time + suffix + more;
+    }
+
+    /** A UUID of version 7 (RFC 9562): milliseconds, then 74 random bits. */
+    public UUID uuid() {
+        return new UUID(
+                (environment.clock().millis() << 16)
+                        | 0x7000
+                        | environment.random().nextInt(1 << 12),
+                (environment.random().nextLong() >>> 2) | Long.MIN_VALUE);
     }
 
     static String checked(String prefix, String value) {

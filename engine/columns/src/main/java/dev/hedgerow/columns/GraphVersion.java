@@ -2,7 +2,7 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.read.TablesGraph;
-import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GraphVersion {
     private final Commit.Lineage lineage;
-    private final GraphTables tables;
-    private final TablesGraph data;
+    private final Tables tables;
+    private final GraphData data;
     private final Size size;
 
     /** The file with the values; null when they are all in memory. */
@@ -33,22 +33,22 @@ public final class GraphVersion {
     record Size(long counted, long added) {}
 
     /** A version whose memory is counted. */
-    GraphVersion(Commit.Lineage lineage, GraphTables tables, @Nullable ChunkFile file) {
+    GraphVersion(Commit.Lineage lineage, Tables tables, @Nullable ChunkFile file) {
         this(lineage, tables, new Size(tables.bytes(), 0), file);
     }
 
-    GraphVersion(Commit.Lineage lineage, GraphTables tables, Size size, @Nullable ChunkFile file) {
+    GraphVersion(Commit.Lineage lineage, Tables tables, Size size, @Nullable ChunkFile file) {
         this.file = file;
         this.lineage = lineage;
         this.tables = tables;
-        this.data = new TablesGraph(tables);
+        this.data = Layouts.readable(tables);
         this.size = size;
     }
 
     /**
      * A private version with uncommitted changes. It is not cached, and none is derived from it.
      */
-    GraphVersion with(GraphTables changed) {
+    GraphVersion with(Tables changed) {
         return new GraphVersion(lineage, changed, size, file);
     }
 
@@ -68,17 +68,19 @@ public final class GraphVersion {
 
     /** The values of a node's key as queries see them, or its generated id. */
     public List<Object> nodeKey(long node) {
-        return data.key(node);
+        return data instanceof TablesGraph typed ? typed.key(node) : List.of(data.nodeId(node));
     }
 
     /** The values that tell a relationship from parallel ones; empty when there are none. */
     public List<Object> relationshipKey(long relationship) {
-        return data.relationshipKey(relationship);
+        return data instanceof TablesGraph typed
+                ? typed.relationshipKey(relationship)
+                : List.of(data.type(relationship), data.relationshipId(relationship));
     }
 
     /** The type of a relationship, with its pair of ends. */
     public EdgeType edgeType(long relationship) {
-        return tables.edges().get(TablesGraph.place(relationship)).type();
+        return schema().edges().get(TablesGraph.place(relationship));
     }
 
     /** Nodes and relationships. */
@@ -104,7 +106,7 @@ public final class GraphVersion {
         return file != null && file.isDamaged();
     }
 
-    GraphTables tables() {
+    Tables tables() {
         return tables;
     }
 

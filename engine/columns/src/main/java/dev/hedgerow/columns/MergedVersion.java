@@ -1,8 +1,6 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.columns.build.TableMigration;
-import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.TableEditor;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
@@ -46,12 +44,11 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
                                         ("The merge of '%s' into '%s' has too many changes to be queried."
                                                         + " Merge into a new branch, and query that.")
                                                 .formatted(request.from(), request.into())));
-        GraphTables tables = base.tables();
+        Tables tables = base.tables();
         if (preview.schema().version() != tables.schema().version()) {
-            tables = TableMigration.apply(tables, unsaved(preview.schema()));
+            tables = Layouts.migrated(tables, unsaved(preview.schema()));
         }
-        var result =
-                base.with(TableEditor.apply(tables, attached(tables, preview.changes()), check));
+        var result = base.with(tables.with(attached(tables, preview.changes()), check));
         return new MergedVersion(base, result, preview);
     }
 
@@ -59,7 +56,7 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
      * The changes without new edges whose ends do not exist. A choice for a conflict can lead to
      * them, and the merge would be refused.
      */
-    private static List<Change> attached(GraphTables tables, List<Change> changes) {
+    private static List<Change> attached(Tables tables, List<Change> changes) {
         Map<EntityKey, Boolean> nodes = new HashMap<>();
         for (Change change : changes) {
             if (change instanceof Change.OfNode node) {
@@ -67,7 +64,7 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
             }
         }
         Predicate<EntityKey.NodeKey> exists =
-                key -> nodes.computeIfAbsent(key, _ -> tables.find(key) >= 0);
+                key -> nodes.computeIfAbsent(key, _ -> tables.contains(key));
         Predicate<Edge> isAttached =
                 edge ->
                         exists.test(end(edge.type().from(), edge.from()))

@@ -1,6 +1,5 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.columns.table.TableEditor;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.GraphView;
 import java.util.List;
@@ -37,13 +36,13 @@ public final class PrivateVersions {
                 .map(changes ->
                         new GraphVersion(
                                 view.lineage(),
-                                TableEditor.apply(own.tables(), changes, check),
+                                own.tables().with(changes, check),
                                 own.size(),
                                 own.file()));
     }
 
     /** Applies the changes of a transaction to a committed version. */
     public static GraphVersion rebased(GraphVersion head, List<Change> changes, Runnable check) {
-        return head.with(TableEditor.apply(head.tables(), changes, check));
+        return head.with(head.tables().with(changes, check));
     }
 }

@@ -1,15 +1,13 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.build.TableBuilder;
-import dev.hedgerow.columns.build.TableMigration;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.snapshot.SnapshotFolder;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Saved;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Snapshot;
-import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.TableEditor;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -103,12 +101,11 @@ final class VersionReader {
         return view.changesFrom(base.lineage())
                 .map(changes -> {
                     if (base.schema().version() == view.schema().version()) {
-                        GraphTables tables = TableEditor.apply(base.tables(), changes);
+                        Tables tables = base.tables().with(changes, () -> {});
                         return changed(graph, base, view.lineage(), tables, changes.size());
                     }
-                    GraphTables migrated = TableMigration.apply(base.tables(), view.schema());
-                    return counted(
-                            graph, base, view.lineage(), TableEditor.apply(migrated, changes));
+                    Tables migrated = Layouts.migrated(base.tables(), view.schema());
+                    return counted(graph, base, view.lineage(), migrated.with(changes, () -> {}));
                 });
     }
 
@@ -118,11 +115,7 @@ final class VersionReader {
      * @param changes the number of changed rows
      */
     GraphVersion changed(
-            Graph graph,
-            GraphVersion base,
-            Commit.Lineage lineage,
-            GraphTables tables,
-            long changes) {
+            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
         ChunkFile file = base.file();
         long added = changes * (file == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
         var size = new GraphVersion.Size(base.size().counted(), base.size().added() + added);
@@ -137,7 +130,7 @@ final class VersionReader {
     }
 
     private GraphVersion counted(
-            Graph graph, GraphVersion base, Commit.Lineage lineage, GraphTables tables) {
+            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables) {
         var version = new GraphVersion(lineage, tables, base.file());
         return files == null || version.bytes() <= budget / 2
                 ? version
@@ -145,11 +138,7 @@ final class VersionReader {
     }
 
     private GraphVersion spilled(
-            Graph graph,
-            GraphVersion base,
-            Commit.Lineage lineage,
-            GraphTables tables,
-            Files target) {
+            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, Files target) {
         ChunkFile file = base.file();
         ChunkFile into =
                 file == null || file.isMostlyObsolete() ? target.folder().create(graph.id()) : file;
@@ -178,7 +167,7 @@ final class VersionReader {
             return Optional.empty();
         }
         try {
-            GraphTables stored = nearest.tables(graph);
+            Tables stored = nearest.tables(graph);
             return Optional.of(
                     nearest.file().size() > budget / 2
                             ? new GraphVersion(nearest.lineage(), stored, nearest.file())
@@ -200,13 +189,13 @@ final class VersionReader {
         Files target = files;
         if (target == null) {
             refuseAbove(graph, TableBuilder.estimate(view));
-            GraphTables tables = TableBuilder.build(view);
+            Tables tables = Layouts.build(view, ChunkTarget.memory());
             return new GraphVersion(lineage, tables, null);
         }
         refuseAbove(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
         var chunks = new ChunkTarget(budget / 2, () -> target.folder().create(graph.id()));
-        GraphTables tables = TableBuilder.build(view, chunks);
+        Tables tables = Layouts.build(view, chunks);
         if (chunks.file() != null) {
             return inFile(graph, lineage, tables, chunks.file());
         }
@@ -242,8 +231,8 @@ final class VersionReader {
 
     /** Moves all values to the file. */
     private GraphVersion inFile(
-            Graph graph, Commit.Lineage lineage, GraphTables tables, ChunkFile file) {
-        GraphTables stored = tables.in(file);
+            Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
+        Tables stored = tables.in(file);
         if (files != null) {
             files.folder()
                     .save(
@@ -255,8 +244,7 @@ final class VersionReader {
     }
 
     /** One file is written at a time. Without it, the next start is only slower. */
-    private static void save(
-            Files target, Graph graph, Commit.Lineage lineage, GraphTables tables) {
+    private static void save(Files target, Graph graph, Commit.Lineage lineage, Tables tables) {
         target.writes().lock();
         try {
             ChunkFile file = target.folder().create(graph.id());

@@ -1,6 +1,6 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.columns.write.WritableGraph;
+import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
@@ -15,14 +15,14 @@ import java.util.List;
  */
 public final class WritableVersion {
     private final GraphVersion base;
-    private final WritableGraph data;
+    private final WritableTables data;
 
     /**
      * @param environment its randomness gives new entities their ids
      */
     public WritableVersion(GraphVersion base, Environment environment) {
         this.base = base;
-        this.data = new WritableGraph(base.tables(), new Ids(environment));
+        this.data = Layouts.writable(base.tables(), new Ids(environment));
     }
 
     /** The graph for the statement, which has a writer. */

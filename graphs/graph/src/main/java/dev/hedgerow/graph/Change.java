@@ -1,6 +1,10 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.Schema;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** One changed node or edge of a commit. */
 public sealed interface Change {
@@ -8,6 +12,43 @@ public sealed interface Change {
     Kind kind();
 
     EntityKey key();
+
+    /**
+     * The change between two states of an entity, given as values by number. At least one of them
+     * exists.
+     */
+    static Change of(
+            Schema schema,
+            EntityKey key,
+            Optional<Map<Integer, Object>> before,
+            Optional<Map<Integer, Object>> after) {
+        Kind kind =
+                before.isEmpty() ? Kind.INSERTED : after.isEmpty() ? Kind.DELETED : Kind.UPDATED;
+        return switch (key) {
+            case EntityKey.NodeKey node -> {
+                Function<Map<Integer, Object>, Node> entity =
+                        values ->
+                                new Node(
+                                        schema.node(key.type()).orElseThrow(),
+                                        node.key(),
+                                        values,
+                                        CommitTimestamp.ZERO);
+                yield new OfNode(kind, node, before.map(entity), after.map(entity));
+            }
+            case EntityKey.EdgeKey edge -> {
+                Function<Map<Integer, Object>, Edge> entity =
+                        values ->
+                                new Edge(
+                                        schema.edge(key.type()).orElseThrow(),
+                                        edge.from(),
+                                        edge.to(),
+                                        edge.key(),
+                                        values,
+                                        CommitTimestamp.ZERO);
+                yield new OfEdge(kind, edge, before.map(entity), after.map(entity));
+            }
+        };
+    }
 
     /** The kind of a change of a node or edge. */
     enum Kind {

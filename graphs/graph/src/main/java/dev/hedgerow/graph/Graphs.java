@@ -96,7 +96,11 @@ public final class Graphs {
     private GraphId create(Transaction tx, CreateGraph request, Schema schema) {
         GraphId id = ids.graph();
         register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
-        Branches.createMain(tx, id, schema, request.actor());
+        Branches.createMain(
+                tx,
+                id,
+                schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema,
+                request.actor());
         var head =
                 new CommitCodec.Head(
                         request.actor(), "create graph", Optional.empty(), schema.version());

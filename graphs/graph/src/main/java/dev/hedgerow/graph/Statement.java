@@ -1,12 +1,15 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +85,7 @@ public record Statement(String text, ReadSet reads) {
         public long size() {
             return entities.size()
                     + adjacencies.size()
-                    + searches.stream()
-                            .mapToLong(each -> each.values().map(List::size).orElse(1))
-                            .sum();
+                    + searches.stream().mapToLong(Search::size).sum();
         }
 
         /** The names of the types of which anything was read. */
@@ -96,18 +97,52 @@ public record Statement(String text, ReadSet reads) {
             return touched;
         }
 
-        /**
-         * All searches for nodes by one property: a predicate lock, which detects phantoms (Eswaran
-         * et al., CACM 1976). The nodes that were found are among the entities of the read set.
-         *
-         * @param matches whether a typed value, or null, was sought
-         * @param values the typed values, if only single values were sought
-         */
-        public record Search(
-                NodeType type,
-                Property property,
-                Predicate<@Nullable Object> matches,
-                Optional<List<Object>> values) {}
+        /** A predicate lock, which detects phantoms (Eswaran et al., CACM 1976). */
+        public sealed interface Search {
+            EntityType type();
+
+            /** The number of its conflict ranges. */
+            int size();
+
+            /**
+             * All searches for nodes by one property. The nodes that were found are among the
+             * entities of the read set.
+             *
+             * @param matches whether a typed value, or null, was sought
+             * @param values the typed values, if only single values were sought
+             */
+            record ByValue(
+                    NodeType type,
+                    Property property,
+                    Predicate<@Nullable Object> matches,
+                    Optional<List<Object>> values)
+                    implements Search {
+                @Override
+                public int size() {
+                    return values.map(List::size).orElse(1);
+                }
+            }
+
+            /**
+             * All scans and searches of an open graph's nodes or relationships.
+             *
+             * @param scopes cover them. Each is empty for all rows, a label, or a label with a
+             *     property and its canonical value.
+             * @param wasScanned whether a scan has returned the entity with an id
+             * @param matches whether a scan or a search would return a row
+             */
+            record ByLabels(
+                    EntityType type,
+                    Set<List<String>> scopes,
+                    Predicate<UUID> wasScanned,
+                    Predicate<OpenRow> matches)
+                    implements Search {
+                @Override
+                public int size() {
+                    return 2 * scopes.size();
+                }
+            }
+        }
 
         /**
          * The edges of one type that leave or enter a node.

@@ -17,6 +17,24 @@ public sealed interface Constraint {
     /** The number of the rule. It never changes, and the type never uses it again. */
     int number();
 
+    /** What it demands in an open graph; empty in a typed one. */
+    default Optional<LabelRule> labelRule() {
+        return switch (this) {
+            case Unique unique -> unique.columns().rule();
+            case OnLabel own -> Optional.of(own.rule());
+            case Index _, Range _, Check _ -> Optional.empty();
+        };
+    }
+
+    /** The constraint for a rule of an open graph. */
+    static Constraint of(int number, LabelRule rule) {
+        return rule.kind().isUnique()
+                ? new Unique(
+                        number,
+                        new Columns(List.of(OpenRow.PROPERTIES), false, false, Optional.of(rule)))
+                : new OnLabel(number, rule);
+    }
+
     /** The numbers of the properties that it is about. */
     default List<Integer> properties() {
         return switch (this) {
@@ -24,6 +42,7 @@ public sealed interface Constraint {
             case Index index -> index.columns().properties();
             case Range range -> List.of(range.property());
             case Check check -> List.of(check.property());
+            case OnLabel _ -> List.of(OpenRow.PROPERTIES);
         };
     }
 
@@ -36,6 +55,7 @@ public sealed interface Constraint {
             case Range(_, int property, var min, var max) -> new Range(number, property, min, max);
             case Check(_, int property, RegularExpression pattern) ->
                     new Check(number, property, pattern);
+            case OnLabel(_, LabelRule rule) -> new OnLabel(number, rule);
         };
     }
 
@@ -44,6 +64,7 @@ public sealed interface Constraint {
         return switch (this) {
             case Unique _ -> "@unique";
             case Index _ -> "@index";
+            case OnLabel own -> own.rule().kind().toString();
             case Range range -> "@range " + range.bounds();
             case Check check -> "@check \"" + check.pattern() + "\"";
         };
@@ -54,18 +75,31 @@ public sealed interface Constraint {
      * Person.age}.
      */
     default String of(EntityType type) {
+        if (labelRule().isPresent()) {
+            return labelRule().get().toString();
+        }
         var names = new ArrayList<String>();
         switch (this) {
             case Unique unique -> unique.columns().addNames(type, names);
             case Index index -> index.columns().addNames(type, names);
             case Range range -> names.add(Columns.name(type, range.property()));
             case Check check -> names.add(Columns.name(type, check.property()));
+            case OnLabel _ -> {}
         }
         return kind() + " of " + String.join(", ", names);
     }
 
-    /** The columns of a rule: properties, and for edges their ends. */
-    record Columns(List<Integer> properties, boolean source, boolean target) {
+    /**
+     * The columns of a rule: properties, and for edges their ends.
+     *
+     * @param rule in an open graph, selects the rows and the values within their map of properties
+     */
+    record Columns(
+            List<Integer> properties, boolean source, boolean target, Optional<LabelRule> rule) {
+        public Columns(List<Integer> properties, boolean source, boolean target) {
+            this(properties, source, target, Optional.empty());
+        }
+
         public Columns {
             properties = List.copyOf(properties);
         }
@@ -112,4 +146,7 @@ public sealed interface Constraint {
 
     /** A text, or each text of a list, contains a match of the pattern. */
     record Check(int number, int property, RegularExpression pattern) implements Constraint {}
+
+    /** A rule of an open graph that has no entries in the store. */
+    record OnLabel(int number, LabelRule rule) implements Constraint {}
 }

@@ -26,6 +26,22 @@ public record Property(
         annotations = List.copyOf(annotations);
     }
 
+    /** How a merge resolves a property that both sides changed: {@code @merge(policy)}. */
+    public enum MergePolicy {
+        /** The value of the target branch. */
+        OURS,
+        /** The value of the merged branch. */
+        THEIRS,
+        /** The elements of both lists. */
+        UNION,
+        /** The greater value. */
+        MAX,
+        /** The lesser value. */
+        MIN,
+        /** A person resolves the conflict. This is the default. */
+        MANUAL
+    }
+
     /** Whether a row without the property is refused. */
     public boolean isRequired() {
         return !nullable && defaultValue.isEmpty();

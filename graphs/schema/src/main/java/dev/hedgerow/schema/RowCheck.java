@@ -55,7 +55,7 @@ public final class RowCheck {
     private static boolean isLarge(ValueType type) {
         return switch (type) {
             case ValueType.Scalar.STRING, ValueType.Scalar.JSON, ValueType.Scalar.BLOB -> true;
-            case ValueType.ListOf _, ValueType.VectorOf _ -> true;
+            case ValueType.ListOf _, ValueType.VectorOf _, ValueType.OpenMap _ -> true;
             case ValueType.Scalar _, ValueType.Decimal _, ValueType.Enumeration _ -> false;
         };
     }

@@ -201,7 +201,11 @@ public final class RowProjector {
                             case U64, UUID, BLOB -> OTHER;
                         };
                 case ValueType.Enumeration _ -> TEXT;
-                case ValueType.Decimal _, ValueType.VectorOf _, ValueType.ListOf _ -> OTHER;
+                case ValueType.Decimal _,
+                        ValueType.VectorOf _,
+                        ValueType.ListOf _,
+                        ValueType.OpenMap _ ->
+                        OTHER;
             };
         }
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The types of a graph in one version. Immutable; {@link Schemas} creates it.
@@ -95,6 +96,39 @@ public final class Schema {
 
     public int version() {
         return version;
+    }
+
+    /**
+     * Whether the graph accepts any labels and properties. Its types are those of {@link OpenRow}.
+     */
+    public boolean isOpen() {
+        return !nodes.isEmpty() && OpenRow.isOpen(nodes.getFirst());
+    }
+
+    /** The indexes, constraints and merge policies of an open graph; those of nodes first. */
+    public List<LabelRule> labelRules() {
+        return Stream.<EntityType>concat(nodes.stream(), edges.stream())
+                .flatMap(type -> type.constraints().stream())
+                .flatMap(each -> each.labelRule().stream())
+                .toList();
+    }
+
+    /**
+     * The key from which an open graph derives ids; the same in all its versions. Empty for a typed
+     * one.
+     */
+    public String seed() {
+        return isOpen()
+                ? Annotation.text(nodes.getFirst().annotations(), SystemTypes.SEED).orElse("")
+                : "";
+    }
+
+    /** The same schema with a {@link #seed}, if it is open. */
+    public Schema seeded(String seed) {
+        return isOpen()
+                ? SystemTypes.open(
+                        version, seed, nodes.getFirst().shape(), edges.getFirst().shape())
+                : this;
     }
 
     /** The next free number for a type. */

@@ -68,7 +68,8 @@ public sealed interface SchemaStep {
 
     default Kind kind() {
         return switch (this) {
-            case AddType _, AddProperty _, AddIndex _, AddRule _, CheckRule _ -> Kind.ADD;
+            case AddType _, AddProperty _, AddIndex _, AddRule _, CheckRule _, Declare _ ->
+                    Kind.ADD;
             case DropType _, DropProperty _, DropConstraint _, RemoveEnds _ -> Kind.REMOVE;
             default -> Kind.CHANGE;
         };
@@ -99,6 +100,10 @@ public sealed interface SchemaStep {
             case AddIndex _, FillIndex _ -> "Searches by these values read fewer rows.";
             case DropConstraint(_, Constraint.Index _) ->
                     "Searches by these values read more rows.";
+            case Declare _ -> "Existing rows stay as they are.";
+            case DropConstraint(_, Constraint.OnLabel(_, LabelRule rule))
+                    when !rule.kind().isConstraint() ->
+                    "Existing rows stay as they are.";
             case DropConstraint _ -> "Commits no longer check it.";
             case RelaxConstraint _, RelaxCardinality _ -> "All existing rows obey it.";
             case ChangeInterfaces _ ->
@@ -369,6 +374,14 @@ public sealed interface SchemaStep {
         @Override
         public String toString() {
             return "add " + words;
+        }
+    }
+
+    /** Adds an index or a merge policy to an open graph. */
+    record Declare(EntityType type, Constraint constraint) implements SchemaStep {
+        @Override
+        public String toString() {
+            return "add " + constraint.of(type);
         }
     }
 

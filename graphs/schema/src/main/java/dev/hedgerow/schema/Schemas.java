@@ -7,7 +7,8 @@ import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.Printer;
 import dev.hedgerow.schema.language.SchemaCodec;
 import dev.hedgerow.schema.language.SchemaCompiler;
-import dev.hedgerow.schema.language.SchemaDiff;
+import dev.hedgerow.schema.language.SystemTypes;
+import dev.hedgerow.schema.migration.SchemaDiff;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,36 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles, stores and compares schemas. */
 public final class Schemas {
+    /** The text of an open schema without rules. */
+    public static final String OPEN = "open\n";
+
     private Schemas() {}
+
+    /**
+     * The migration from one schema to another. Whether the rows allow it is not known here.
+     *
+     * @param result the new schema, with the next version; the current one without steps
+     * @param steps in order; empty if nothing changes
+     */
+    public record Plan(Schema result, List<SchemaStep> steps) {
+        public Plan {
+            steps = List.copyOf(steps);
+        }
+
+        /** Whether rows must be checked or converted before the commit. */
+        public boolean readsRows() {
+            return steps.stream().anyMatch(step -> step.category().readsRows());
+        }
+    }
+
+    /**
+     * The open schema with these rules, as {@link #parse} gives it.
+     *
+     * @throws HedgerowException SCHEMA_INVALID
+     */
+    public static Schema open(List<LabelRule> rules) {
+        return parse("rules", print(SystemTypes.open(rules)));
+    }
 
     /**
      * Compiles a new schema: version 1, with types and properties numbered from 1.
@@ -70,7 +100,7 @@ public final class Schemas {
      * @param current with its numbers
      * @param requested from {@link #parse}
      */
-    public static SchemaPlan evolve(Schema current, Schema requested) {
+    public static Plan evolve(Schema current, Schema requested) {
         return evolve(current, requested, List.of(current), Set.of(current.version()));
     }
 
@@ -82,9 +112,16 @@ public final class Schemas {
      * @param ancestors the versions that the current one was made from. Rows can still have values
      *     of their dropped parts, so these numbers are not used again.
      */
-    public static SchemaPlan evolve(
+    public static Plan evolve(
             Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
-        return SchemaDiff.plan(current, requested, versions, ancestors);
+        if (current.isOpen() != requested.isOpen()) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    current.isOpen()
+                            ? "The graph is open, so its schema must begin with `open`. 'hedgerow graph convert' makes a typed copy"
+                            : "The graph has types, and cannot become open. Create another graph without a schema");
+        }
+        return SchemaDiff.plan(current, requested.seeded(current.seed()), versions, ancestors);
     }
 
     /**

@@ -94,12 +94,23 @@ public sealed interface ValueType {
         }
     }
 
+    /**
+     * The properties of an entity of an open graph: a sorted Map of {@link OpenValues}. No schema
+     * text has this type.
+     */
+    record OpenMap() implements ValueType {
+        @Override
+        public String toString() {
+            return "Map";
+        }
+    }
+
     /** Whether values are numbers, which {@code @range} can bound. */
     default boolean isNumber() {
         return switch (this) {
             case Scalar.I32, Scalar.I64, Scalar.U32, Scalar.U64, Scalar.F32, Scalar.F64 -> true;
             case Decimal _ -> true;
-            case Scalar _, VectorOf _, Enumeration _, ListOf _ -> false;
+            case Scalar _, VectorOf _, Enumeration _, ListOf _, OpenMap _ -> false;
         };
     }
 
@@ -108,7 +119,7 @@ public sealed interface ValueType {
         return switch (this) {
             case Scalar.F32, Scalar.F64, Scalar.JSON, Scalar.BLOB -> false;
             case Scalar _, Decimal _, Enumeration _ -> true;
-            case VectorOf _, ListOf _ -> false;
+            case VectorOf _, ListOf _, OpenMap _ -> false;
         };
     }
 

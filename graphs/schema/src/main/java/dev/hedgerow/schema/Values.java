@@ -2,13 +2,16 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.JsonEncoder;
+import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.schema.value.ValueParser;
+import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Parses single values and converts them to JSON. {@link ValueType} lists their Java types. */
@@ -43,6 +46,16 @@ public final class Values {
      */
     public static @Nullable Object toJson(@Nullable Object value, boolean safe) {
         return JsonEncoder.of(value, safe);
+    }
+
+    /** Encodes a typed value, for files outside the store. */
+    public static byte[] encode(Object value) {
+        return Tuple.of(TupleConverter.element(value)).encode();
+    }
+
+    /** Decodes the result of {@link #encode} for a value of the type. */
+    public static Object decode(ValueType type, byte[] bytes) {
+        return TupleConverter.value(type, Objects.requireNonNull(Tuple.decode(bytes).get(0)));
     }
 
     /**

@@ -36,6 +36,20 @@ public abstract sealed class Chunk
 
     public abstract int rows();
 
+    public final ChunkBuilder.Form form() {
+        return switch (this) {
+            case LongChunk _, IntChunk _ -> ChunkBuilder.Form.NUMBER;
+            case DoubleChunk _ -> ChunkBuilder.Form.REAL;
+            case CodeChunk _, TextChunk _ -> ChunkBuilder.Form.TEXT;
+            case ObjectChunk _ -> ChunkBuilder.Form.OBJECT;
+        };
+    }
+
+    /** Whether a row has a value. It can be after the last one. */
+    public final boolean has(int row) {
+        return row < rows() && !isNull(row);
+    }
+
     long @Nullable [] nulls() {
         return nulls;
     }

@@ -1,7 +1,11 @@
 package dev.hedgerow.columns.chunk;
 
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.OpenValues;
 import java.nio.charset.StandardCharsets;
+import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -17,7 +21,17 @@ public final class ChunkBuilder {
         NUMBER,
         REAL,
         TEXT,
-        OBJECT
+        OBJECT;
+
+        /** The most compact form for a value. */
+        public static Form of(Object value) {
+            return switch (value) {
+                case Long _ -> NUMBER;
+                case Double _ -> REAL;
+                case String _ -> TEXT;
+                default -> OBJECT;
+            };
+        }
     }
 
     /** A column with more distinct texts than this share of its rows gets no dictionary. */
@@ -128,11 +142,20 @@ public final class ChunkBuilder {
     /**
      * Continues with the rows of another version of the chunk, up to before a position.
      *
-     * @param old null only if there are no such rows
+     * @param old the rows that it lacks are null
      */
-    public void copy(@Nullable Chunk old, int end) {
+    public void copy(Chunk old, int end) {
+        if (old.form() == form) {
+            copyValues(old, Math.min(end, old.rows()));
+        }
+        while (rows < end) {
+            add(rows < old.rows() ? old.get(rows) : null);
+        }
+    }
+
+    private void copyValues(Chunk old, int end) {
         int from = rows;
-        if (old == null || end <= from) {
+        if (end <= from) {
             return;
         }
         switch (old) {
@@ -180,6 +203,9 @@ public final class ChunkBuilder {
         return switch (value) {
             case String text -> 56 + text.length();
             case VectorValue vector -> 40 + 4L * vector.dimensions();
+            case OpenValues.Floats floats -> 64 + (long) floats.width() * floats.size();
+            case Blob blob -> 40 + blob.bytes().length;
+            case Temporal _, PointValue _ -> 96;
             case Collection<?> list -> 40 + list.stream().mapToLong(each -> 8 + bytes(each)).sum();
             case Map<?, ?> map ->
                     64 + map.values().stream().mapToLong(each -> 64 + bytes(each)).sum();

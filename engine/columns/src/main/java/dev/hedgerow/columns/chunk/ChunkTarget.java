@@ -43,6 +43,17 @@ public final class ChunkTarget {
         return StoredChunk.append(chunk, format, file);
     }
 
+    /**
+     * Whether tables of this size must move to the {@link #file}, for a builder that makes its
+     * chunks itself.
+     */
+    public boolean overflows(long tableBytes) {
+        if (file == null && tableBytes > memoryMax) {
+            file = create.get();
+        }
+        return file != null;
+    }
+
     /** The file; null when all chunks are in memory. */
     public @Nullable ChunkFile file() {
         return file;

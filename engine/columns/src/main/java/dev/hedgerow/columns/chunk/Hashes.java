@@ -23,6 +23,13 @@ public final class Hashes {
         return mix(Long.hashCode(value * 0x9E3779B97F4A7C15L));
     }
 
+    /** Mixes 64 bits, with the finalizer of SplitMix64 (Steele et al., OOPSLA 2014). */
+    public static long wide(long value) {
+        long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+        return mixed ^ (mixed >>> 31);
+    }
+
     /** The hash of a key with any number of values. */
     public static int key(List<?> values) {
         if (values.size() == 1) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.read;
 
 import dev.hedgerow.cypher.GraphVocabulary;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
@@ -46,6 +47,11 @@ record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     public Set<String> relationshipProperties(String type) {
         return names(
                 schema.edges(type).stream().flatMap(each -> each.properties().stream()).toList());
+    }
+
+    @Override
+    public List<SchemaRule> rules() {
+        return SchemaRules.of(schema);
     }
 
     private static Set<String> names(List<Property> properties) {

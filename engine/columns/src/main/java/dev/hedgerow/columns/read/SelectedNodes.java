@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.read;
 
+import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.graph.EntityKey;
@@ -9,8 +10,16 @@ import java.util.Set;
 
 /** The nodes of some types. */
 final class SelectedNodes extends SelectedEntities implements NodeSet {
-    SelectedNodes(List<NodeTable> tables, boolean[] selected) {
-        super(tables, selected);
+    private final GraphTables tables;
+
+    SelectedNodes(GraphTables tables, boolean[] selected) {
+        super(tables.nodes(), selected);
+        this.tables = tables;
+    }
+
+    @Override
+    public Cursor numbered(long id) {
+        return Cursor.of(NumericIds.nodes(tables, id).filter(this::contains).toArray());
     }
 
     /** Nodes of different types can have the same key. */

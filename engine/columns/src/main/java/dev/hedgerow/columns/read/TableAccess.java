@@ -2,6 +2,7 @@ package dev.hedgerow.columns.read;
 
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.ColumnRange;
 import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.KeyLookup;
 import dev.hedgerow.columns.table.NodeTable;
@@ -70,14 +71,14 @@ final class TableAccess {
             int row = find(nodes, ranges);
             return row < 0 ? Cursor.EMPTY : Cursor.of(base | row);
         }
-        var bounds = new ArrayList<Bound>();
+        var bounds = new ArrayList<ColumnRange>();
         SortedRows.Span best = null;
         for (Map.Entry<String, ValueRange> each : ranges.entrySet()) {
             Column column = table.column(each.getKey());
             if (column == null) {
                 return Cursor.EMPTY;
             }
-            bounds.add(new Bound(column, each.getValue()));
+            bounds.add(new ColumnRange(column, each.getValue()));
             SortedRows index =
                     isIndexed(each.getKey()) ? column.index().rows(column, account) : null;
             SortedRows.Span span = index == null ? null : index.span(each.getValue());
@@ -130,7 +131,7 @@ final class TableAccess {
         };
     }
 
-    private Cursor scan(List<Bound> bounds, ResourceAccount account) {
+    private Cursor scan(List<ColumnRange> bounds, ResourceAccount account) {
         return new Cursor() {
             private int row;
 
@@ -143,62 +144,18 @@ final class TableAccess {
                     int end = Math.min(size, (row | Chunk.MASK) + 1);
                     if ((row & Chunk.MASK) == 0 && !bounds.isEmpty()) {
                         account.checkpoint();
-                        row = excludes(bounds, row) ? end : row;
+                        row = ColumnRange.anyExcludes(bounds, row) ? end : row;
                     }
                     int first = row;
                     row = Math.min(end, row + entities.length - count);
                     int before = count;
                     count = rows.scan(first, row, base, entities, count);
-                    for (Bound bound : bounds) {
+                    for (ColumnRange bound : bounds) {
                         count = bound.column().keepWithin(bound.range(), entities, before, count);
                     }
                 }
                 return count;
             }
         };
-    }
-
-    private static boolean excludes(List<Bound> bounds, int first) {
-        for (Bound bound : bounds) {
-            if (bound.excludes(first)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** A range of a column, without null. */
-    private record Bound(Column column, ValueRange range) {
-        /** Whether the zone map shows that no row of a chunk is in the range. */
-        boolean excludes(int first) {
-            Chunk chunk = column.chunk(first);
-            Chunk.Zone zone = chunk.zone();
-            if (zone == null) {
-                zone = zone(first, chunk.rows());
-                chunk.keep(zone);
-            }
-            return zone.least() < 0
-                    || range.endsBefore(column.get(first + zone.least()))
-                    || range.startsAfter(column.get(first + zone.greatest()));
-        }
-
-        private Chunk.Zone zone(int first, int rows) {
-            int least = -1;
-            int greatest = -1;
-            Object low = null;
-            Object high = null;
-            for (int place = 0; place < rows; place++) {
-                Object value = column.get(first + place);
-                if (value != null && (least < 0 || ValueRange.order(value, low) < 0)) {
-                    least = place;
-                    low = value;
-                }
-                if (value != null && (greatest < 0 || ValueRange.order(value, high) > 0)) {
-                    greatest = place;
-                    high = value;
-                }
-            }
-            return new Chunk.Zone(least, greatest);
-        }
     }
 }

@@ -95,7 +95,7 @@ public final class TablesGraph implements GraphData {
         for (int i = 0; i < selected.length; i++) {
             selected[i] = condition.test(labels.get(i));
         }
-        return new SelectedNodes(tables.nodes(), selected);
+        return new SelectedNodes(tables, selected);
     }
 
     @Override
@@ -258,5 +258,15 @@ public final class TablesGraph implements GraphData {
     public String relationshipId(long relationship) {
         EdgeTable table = edge(relationship);
         return ElementIds.of(table.type(), tables.identity(table, row(relationship)));
+    }
+
+    @Override
+    public long numericNodeId(long node) {
+        return NumericIds.of(tables, node(node).identity(row(node)), node);
+    }
+
+    @Override
+    public long numericRelationshipId(long relationship) {
+        return NumericIds.of(relationshipId(relationship));
     }
 }

@@ -2,13 +2,15 @@ package dev.hedgerow.columns.snapshot;
 
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
-import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.open.OpenTables;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -61,8 +63,7 @@ public final class SnapshotFolder {
      * @param epoch of its lineage
      * @param tables have their chunks in the file
      */
-    public record Snapshot(
-            CommitTimestamp commit, long epoch, GraphTables tables, ChunkFile file) {}
+    public record Snapshot(CommitTimestamp commit, long epoch, Tables tables, ChunkFile file) {}
 
     private Path folder(GraphId graph) {
         return folder.resolve(graph.value());
@@ -120,7 +121,7 @@ public final class SnapshotFolder {
                         .putLong(snapshot.commit().value())
                         .putInt(checksum(commit.get(), snapshot.epoch()))
                         .array());
-        TablesDirectory.write(snapshot.tables(), directory);
+        snapshot.tables().write(directory);
         snapshot.file().writeDirectory(directory.toByteArray());
     }
 
@@ -141,9 +142,11 @@ public final class SnapshotFolder {
     /** A file whose commit is in the log of a branch. Its tables are not read yet. */
     public record Saved(Commit.Lineage lineage, ChunkFile file, ByteBuffer directory) {
         /** The tables, with their chunks in the file. */
-        public GraphTables tables(Graph graph) {
-            return TablesDirectory.read(
-                    graph.schema(lineage.schemaVersion()), directory.duplicate(), file);
+        public Tables tables(Graph graph) {
+            Schema schema = graph.schema(lineage.schemaVersion());
+            return schema.isOpen()
+                    ? OpenTables.read(schema, directory.duplicate(), file)
+                    : TablesDirectory.read(schema, directory.duplicate(), file);
         }
     }
 

@@ -101,6 +101,10 @@ public final class Adjacency {
             int to = Math.min(last, from + NODES);
             int begin = begins[from] - base;
             int end = begins[to] - base;
+            if (begin == end) {
+                lists.add(NeighbourLists.EMPTY, NeighbourLists.FORMAT, target);
+                continue;
+            }
             var listEnds = new int[to - from];
             for (int i = 0; i < listEnds.length; i++) {
                 listEnds[i] = begins[from + i + 1] - begins[from];
@@ -196,12 +200,12 @@ public final class Adjacency {
         boolean accepts(int relationship, int neighbour);
     }
 
-    Editor edit() {
+    public Editor edit() {
         return new Editor(lists.edit());
     }
 
     /** Collects changes. A relationship that was added cannot be removed. */
-    static final class Editor {
+    public static final class Editor {
         private final Paged.Editor<NeighbourLists> lists;
 
         /** By chunk. Each is changed once, whatever the number of its new relationships is. */
@@ -218,12 +222,12 @@ public final class Adjacency {
             return Objects.requireNonNull(lists.get(chunk));
         }
 
-        void add(int node, int neighbour, int relationship) {
+        public void add(int node, int neighbour, int relationship) {
             added.computeIfAbsent(node >>> SHIFT, _ -> new ArrayList<>())
                     .add(new NeighbourLists.Added(node & MASK, neighbour, relationship));
         }
 
-        void remove(int node, int relationship) {
+        public void remove(int node, int relationship) {
             int chunk = node >>> SHIFT;
             lists.set(chunk, lists(chunk).without(node & MASK, relationship));
         }
@@ -231,7 +235,7 @@ public final class Adjacency {
         /**
          * @param check is called for each changed chunk
          */
-        Adjacency build(Runnable check) {
+        public Adjacency build(Runnable check) {
             added.forEach((chunk, more) -> {
                 check.run();
                 lists.set(chunk, lists(chunk).with(more));
@@ -240,23 +244,23 @@ public final class Adjacency {
         }
     }
 
-    void measure(Footprint.Visitor visitor) {
+    public void measure(Footprint.Visitor visitor) {
         lists.measure(visitor, NeighbourLists.FOOTPRINT);
     }
 
-    Adjacency in(ChunkFile file) {
+    public Adjacency in(ChunkFile file) {
         return new Adjacency(lists.in(file, NeighbourLists.FORMAT));
     }
 
-    Adjacency inMemory() {
+    public Adjacency inMemory() {
         return new Adjacency(lists.inMemory());
     }
 
-    ByteBuffer places() {
+    public ByteBuffer places() {
         return lists.places();
     }
 
-    static Adjacency at(ByteBuffer places, ChunkFile file) {
+    public static Adjacency at(ByteBuffer places, ChunkFile file) {
         return new Adjacency(Paged.at(places, file, NeighbourLists.FORMAT));
     }
 }

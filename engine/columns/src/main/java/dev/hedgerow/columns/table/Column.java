@@ -17,16 +17,31 @@ import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.Property;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one property for all rows of a type. Immutable. */
+/**
+ * The values of one property for all rows of a type. Immutable.
+ *
+ * <p>A column of an open graph is sparse: any chunk can end early, and then has nulls in its other
+ * rows. Each chunk chooses its form by its values.
+ */
 public final class Column {
+    private static final Chunk NO_ROWS =
+            new ChunkBuilder(ChunkBuilder.Form.OBJECT, new Dictionary(), false).build();
+
+    /** A sparse column whose dictionary has reached this size gives no more codes. */
+    private static final int SPARSE_CODES_MAX = 512;
+
     private final ColumnType type;
+    private final boolean isSparse;
     private final Dictionary dictionary;
     private final Paged<Chunk> chunks;
 
@@ -39,8 +54,36 @@ public final class Column {
     private Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks, ColumnIndex index) {
         this.index = index;
         this.type = type;
+        this.isSparse = type.equals(ColumnType.ANY);
         this.dictionary = dictionary;
         this.chunks = chunks;
+    }
+
+    /** A sparse column without values. */
+    public static Column sparse() {
+        return new Column(ColumnType.ANY, new Dictionary(), Paged.empty());
+    }
+
+    boolean isSparse() {
+        return isSparse;
+    }
+
+    /** The form of all chunks if queries see the values in its order; else {@code OBJECT}. */
+    ChunkBuilder.Form sortedAs() {
+        if (!isSparse) {
+            return type.form() == ChunkBuilder.Form.TEXT && !type.isText()
+                    ? ChunkBuilder.Form.OBJECT
+                    : type.form();
+        }
+        List<ChunkBuilder.Form> forms = filled().map(Chunk::form).distinct().toList();
+        return forms.size() == 1 ? forms.getFirst() : ChunkBuilder.Form.OBJECT;
+    }
+
+    /** The chunks that have rows. */
+    Stream<Chunk> filled() {
+        return IntStream.range(0, chunks.size())
+                .mapToObj(number -> chunk(number << Chunk.SHIFT))
+                .filter(chunk -> chunk.rows() > 0);
     }
 
     public ColumnType type() {
@@ -49,6 +92,13 @@ public final class Column {
 
     /** Whether queries see numbers that need no objects. */
     public boolean isNumeric() {
+        if (isSparse) {
+            return filled().findFirst()
+                    .filter(chunk ->
+                            chunk.form() == ChunkBuilder.Form.NUMBER
+                                    || chunk.form() == ChunkBuilder.Form.REAL)
+                    .isPresent();
+        }
         return type.isInteger() || type.form() == ChunkBuilder.Form.REAL;
     }
 
@@ -70,12 +120,17 @@ public final class Column {
 
     /** The chunk that has a row. */
     public Chunk chunk(int row) {
-        return Objects.requireNonNull(chunks.get(row >>> Chunk.SHIFT));
+        int number = row >>> Chunk.SHIFT;
+        return isSparse && number >= chunks.size()
+                ? NO_ROWS
+                : Objects.requireNonNull(chunks.get(number));
     }
 
     /** The value in the form of storage, or null. */
     public @Nullable Object stored(int row) {
-        return chunk(row).get(row & Chunk.MASK);
+        Chunk chunk = chunk(row);
+        int place = row & Chunk.MASK;
+        return isSparse && place >= chunk.rows() ? null : chunk.get(place);
     }
 
     /** The value of the graph, or null. */
@@ -133,6 +188,9 @@ public final class Column {
      * @param entities numbers whose lower 32 bits are rows; below 0 for null
      */
     public void read(long[] entities, int count, ValueVector into) {
+        if (isSparse && readNumbers(entities, count, into)) {
+            return;
+        }
         if (type.isInteger()) {
             into.begin(ValueVector.Kind.INTEGERS, count);
             readIntegers(entities, count, into);
@@ -145,6 +203,39 @@ public final class Column {
                 into.set(i, entities[i] < 0 ? null : get((int) entities[i]));
             }
         }
+    }
+
+    /** Reads a sparse column. False unless all values are integers, or all are floats. */
+    private boolean readNumbers(long[] entities, int count, ValueVector into) {
+        int first = 0;
+        while (first < count
+                && (entities[first] < 0
+                        || !chunk((int) entities[first]).has((int) entities[first] & Chunk.MASK))) {
+            first++;
+        }
+        boolean isReal = first < count && chunk((int) entities[first]) instanceof DoubleChunk;
+        into.begin(isReal ? ValueVector.Kind.FLOATS : ValueVector.Kind.INTEGERS, count);
+        Chunk chunk = NO_ROWS;
+        long number = -1;
+        for (int i = 0; i < count; i++) {
+            if (entities[i] >> Chunk.SHIFT != number) {
+                number = entities[i] >> Chunk.SHIFT;
+                chunk = entities[i] < 0 ? NO_ROWS : chunk((int) entities[i]);
+            }
+            int place = (int) entities[i] & Chunk.MASK;
+            if (chunk instanceof IntChunk small && !isReal && small.has(place)) {
+                into.integers()[i] = small.number(place);
+            } else if (chunk instanceof LongChunk large && !isReal && large.has(place)) {
+                into.integers()[i] = large.number(place);
+            } else if (chunk instanceof DoubleChunk floats && isReal && floats.has(place)) {
+                into.floats()[i] = floats.number(place);
+            } else if (chunk.has(place)) {
+                return false;
+            } else {
+                into.setNull(i);
+            }
+        }
+        return true;
     }
 
     private void readIntegers(long[] entities, int count, ValueVector into) {
@@ -221,13 +312,13 @@ public final class Column {
      * @return null when a value has no code
      */
     public @Nullable TextCodes codes(long[] entities, int count, int[] into) {
-        if (!type.isText()) {
+        if (!isSparse && !type.isText()) {
             return null;
         }
         for (int i = 0; i < count; i++) {
             int row = (int) entities[i];
             int place = row & Chunk.MASK;
-            if (entities[i] < 0) {
+            if (entities[i] < 0 || (isSparse && place >= chunk(row).rows())) {
                 into[i] = -1;
             } else if (chunk(row) instanceof CodeChunk codes) {
                 into[i] = codes.isNull(place) ? -1 : codes.code(place);
@@ -240,7 +331,7 @@ public final class Column {
 
     /** Implements {@link dev.hedgerow.cypher.GraphData.PropertyReader#select}. */
     public int select(long[] entities, int count, TextMatch match, int[] rows) {
-        if (!type.isText()) {
+        if (!isSparse && !type.isText()) {
             return -1;
         }
         int found = 0;
@@ -256,8 +347,11 @@ public final class Column {
                 chunk = chunk(row);
             }
             int place = row & Chunk.MASK;
-            if (chunk.isNull(place)) {
+            if (isSparse ? !chunk.has(place) : chunk.isNull(place)) {
                 continue;
+            }
+            if (isSparse && chunk.form() != ChunkBuilder.Form.TEXT) {
+                return -1;
             }
             TextChunk texts = chunk instanceof TextChunk plain ? plain : null;
             byte[] utf8 =
@@ -275,39 +369,57 @@ public final class Column {
     }
 
     /**
-     * A column with other values in some rows. Rows after the last one are added; the map has all
-     * of them.
+     * A column with other values in some rows. Rows after the last one are added; unless the column
+     * is sparse, the map has all of them.
      *
      * @param changes values in the form of storage, by row
      * @param check is called for each changed chunk
      */
-    Column with(NavigableMap<Integer, @Nullable Object> changes, Runnable check) {
+    public Column with(NavigableMap<Integer, @Nullable Object> changes, Runnable check) {
         Paged.Editor<Chunk> edited = chunks.edit();
         while (!changes.isEmpty()) {
             check.run();
             int number = changes.firstKey() >>> Chunk.SHIFT;
             Map<Integer, @Nullable Object> inChunk =
                     changes.headMap((number + 1) << Chunk.SHIFT, false);
-            Chunk old = number < edited.size() ? edited.get(number) : null;
-            edited.set(number, changed(old, inChunk));
+            while (edited.size() <= number) {
+                edited.set(edited.size(), NO_ROWS);
+            }
+            edited.set(number, changed(Objects.requireNonNull(edited.get(number)), inChunk));
             inChunk.clear();
         }
         return new Column(type, dictionary, edited.build(), index.derived());
     }
 
-    private Chunk changed(@Nullable Chunk old, Map<Integer, @Nullable Object> changes) {
-        boolean coded = old == null || old instanceof CodeChunk;
-        var builder = new ChunkBuilder(type.form(), dictionary, coded);
-        int rows = old == null ? 0 : old.rows();
+    private Chunk changed(Chunk old, Map<Integer, @Nullable Object> changes) {
+        boolean coded =
+                (old.rows() == 0 || old instanceof CodeChunk)
+                        && !(isSparse && dictionary.size() >= SPARSE_CODES_MAX);
+        var builder =
+                new ChunkBuilder(
+                        isSparse ? form(old, changes.values()) : type.form(), dictionary, coded);
         for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
             builder.copy(old, change.getKey() & Chunk.MASK);
             builder.add(change.getValue());
         }
-        builder.copy(old, rows);
+        builder.copy(old, old.rows());
         return builder.build();
     }
 
-    void measure(Footprint.Visitor visitor) {
+    private static ChunkBuilder.Form form(Chunk old, Collection<@Nullable Object> values) {
+        ChunkBuilder.Form form = old.rows() == 0 ? null : old.form();
+        for (Object value : values) {
+            if (value != null) {
+                form =
+                        form == null || form == ChunkBuilder.Form.of(value)
+                                ? ChunkBuilder.Form.of(value)
+                                : ChunkBuilder.Form.OBJECT;
+            }
+        }
+        return Objects.requireNonNullElse(form, ChunkBuilder.Form.OBJECT);
+    }
+
+    public void measure(Footprint.Visitor visitor) {
         visitor.visit(dictionary, Dictionary::bytes);
         chunks.measure(visitor, Chunk::bytes);
         SortedRows sorted = index.built();
@@ -316,12 +428,12 @@ public final class Column {
         }
     }
 
-    Column in(ChunkFile file) {
+    public Column in(ChunkFile file) {
         return new Column(
                 type, dictionary, chunks.in(file, type.format(dictionary)), index.derived());
     }
 
-    Column inMemory() {
+    public Column inMemory() {
         return new Column(type, dictionary, chunks.inMemory(), index.derived());
     }
 

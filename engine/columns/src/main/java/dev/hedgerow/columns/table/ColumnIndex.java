@@ -30,7 +30,7 @@ public final class ColumnIndex {
     }
 
     /** The sorted rows, if a query has needed them. */
-    @Nullable SortedRows built() {
+    public @Nullable SortedRows built() {
         return rows;
     }
 

@@ -5,7 +5,7 @@ import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.schema.Json;
-import dev.hedgerow.schema.ValueCodec;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.schema.Vector;
@@ -20,11 +20,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts values of a property between the graph, the chunks and queries. */
 public record ColumnType(ValueType type) {
+    /**
+     * The type of a {@linkplain Column#sparse sparse} column. Its chunks have the values that
+     * queries see.
+     */
+    public static final ColumnType ANY = new ColumnType(new ValueType.OpenMap());
+
+    /**
+     * In a file, a single value of a sparse column is a map with this name, which no property has.
+     */
+    private static final String SINGLE = "";
+
     private static final long SECOND = 1_000_000;
 
     /** The form of the values in chunks. */
@@ -38,7 +50,11 @@ public record ColumnType(ValueType type) {
                         case U64, BLOB -> Form.OBJECT;
                     };
             case ValueType.Enumeration _ -> Form.TEXT;
-            case ValueType.Decimal _, ValueType.VectorOf _, ValueType.ListOf _ -> Form.OBJECT;
+            case ValueType.Decimal _,
+                    ValueType.VectorOf _,
+                    ValueType.ListOf _,
+                    ValueType.OpenMap _ ->
+                    Form.OBJECT;
         };
     }
 
@@ -46,8 +62,8 @@ public record ColumnType(ValueType type) {
     ColumnFormat format(Dictionary dictionary) {
         return new ColumnFormat(
                 dictionary,
-                stored -> ValueCodec.encode(typed(stored)),
-                bytes -> stored(ValueCodec.decode(type, bytes)));
+                stored -> Values.encode(typed(stored)),
+                bytes -> stored(Values.decode(type, bytes)));
     }
 
     /** Whether queries see the numbers of the chunks as they are. */
@@ -74,6 +90,9 @@ public record ColumnType(ValueType type) {
     /** The form of storage for a value of the graph, as {@link ValueType} names its Java type. */
     Object stored(Object typed) {
         return switch (typed) {
+            case OpenValues.ByName all ->
+                    Objects.requireNonNullElse(
+                            OpenValueMapper.visible(all).get(SINGLE), OpenValueMapper.visible(all));
             case Boolean truth -> truth ? 1L : 0L;
             case LocalDate date -> date.toEpochDay();
             case Instant time -> ChronoUnit.MICROS.between(Instant.EPOCH, time);
@@ -112,6 +131,9 @@ public record ColumnType(ValueType type) {
                                         : stored;
                         default -> stored;
                     };
+            case ValueType.OpenMap _ ->
+                    OpenValueMapper.typed(
+                            stored instanceof Map<?, ?> all ? all : Map.of(SINGLE, stored));
             case ValueType.Decimal _, ValueType.Enumeration _ -> stored;
         };
     }

@@ -2,17 +2,20 @@ package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /**
- * All tables of one version of a graph. Immutable.
+ * All tables of one version of a typed graph.
  *
  * @param nodes in the order of the schema's node types
  * @param edges in the order of the schema's edge types
  */
-public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> edges) {
+public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> edges)
+        implements Tables {
     /** About what each version needs for each type, apart from the values. */
     private static final int TABLE_BYTES = 256;
 
@@ -67,13 +70,13 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
                 table.identity(row));
     }
 
-    /** Nodes and relationships that exist. */
+    @Override
     public long count() {
         return nodes.stream().mapToLong(each -> each.rows().count()).sum()
                 + edges.stream().mapToLong(each -> each.rows().count()).sum();
     }
 
-    /** The same tables with all values in a file. Key indexes stay in memory. */
+    @Override
     public GraphTables in(ChunkFile file) {
         return new GraphTables(
                 schema,
@@ -81,7 +84,7 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
                 edges.stream().map(each -> each.in(file)).toList());
     }
 
-    /** The same tables with all values in memory. */
+    @Override
     public GraphTables inMemory() {
         return new GraphTables(
                 schema,
@@ -89,14 +92,14 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
                 edges.stream().map(EdgeTable::inMemory).toList());
     }
 
-    /** Visits everything that stays in memory. */
+    @Override
     public void measure(Footprint.Visitor visitor) {
         visitor.visit(this, _ -> (long) TABLE_BYTES * (1 + nodes.size() + edges.size()));
         nodes.forEach(table -> table.measure(visitor));
         edges.forEach(table -> table.measure(visitor));
     }
 
-    /** The number of indexes that queries have built. When it grows, so does the memory. */
+    @Override
     public int builtIndexes() {
         int built = 0;
         for (NodeTable table : nodes) {
@@ -116,10 +119,18 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
         return built;
     }
 
-    /** Approximate bytes in memory, including those that other versions share. */
-    public long bytes() {
-        var sum = new Footprint.Sum();
-        measure(sum);
-        return sum.bytes();
+    @Override
+    public boolean contains(EntityKey.NodeKey node) {
+        return find(node) >= 0;
+    }
+
+    @Override
+    public GraphTables with(List<Change> changes, Runnable check) {
+        return TableEditor.apply(this, changes, check);
+    }
+
+    @Override
+    public void write(ByteArrayOutputStream directory) {
+        TablesDirectory.write(this, directory);
     }
 }

@@ -56,22 +56,22 @@ public final class KeyIndex {
     }
 
     /** The entries that can have the hash; {@link #row} tells whether one has it. */
-    long[] candidates(int hash) {
+    public long[] candidates(int hash) {
         long[] bucket = buckets.get(hash & mask);
         return bucket == null ? NONE : bucket;
     }
 
     /** The row of an entry if it has the hash, or -1. */
-    static int row(long entry, int hash) {
+    public static int row(long entry, int hash) {
         return (int) (entry >> 32) == hash ? (int) entry : -1;
     }
 
-    Editor edit() {
+    public Editor edit() {
         return new Editor(this);
     }
 
     /** Collects changes. */
-    static final class Editor {
+    public static final class Editor {
         private Paged.Editor<long[]> buckets;
         private int mask;
         private int size;
@@ -82,12 +82,12 @@ public final class KeyIndex {
             this.size = old.size;
         }
 
-        long[] candidates(int hash) {
+        public long[] candidates(int hash) {
             long[] bucket = buckets.get(hash & mask);
             return bucket == null ? NONE : bucket;
         }
 
-        void add(int hash, int row) {
+        public void add(int hash, int row) {
             long[] bucket = candidates(hash);
             long[] longer = Arrays.copyOf(bucket, bucket.length + 1);
             longer[bucket.length] = entry(hash, row);
@@ -105,7 +105,7 @@ public final class KeyIndex {
             return size > ENTRIES_MAX * (mask + 1L);
         }
 
-        void remove(int hash, int row) {
+        public void remove(int hash, int row) {
             long removed = entry(hash, row);
             buckets.set(
                     hash & mask,
@@ -113,7 +113,7 @@ public final class KeyIndex {
             size--;
         }
 
-        KeyIndex build() {
+        public KeyIndex build() {
             return new KeyIndex(buckets.build(), size);
         }
     }
@@ -142,7 +142,7 @@ public final class KeyIndex {
     }
 
     /** The length and the entries of each bucket. */
-    ByteBuffer write() {
+    public ByteBuffer write() {
         long words = buckets.size() + 2L * size;
         ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(Integer.BYTES * words));
         for (int i = 0; i <= mask; i++) {
@@ -155,7 +155,7 @@ public final class KeyIndex {
     }
 
     /** The index with the result of {@link #write}. */
-    static KeyIndex read(ByteBuffer in) {
+    public static KeyIndex read(ByteBuffer in) {
         Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
         int size = 0;
         while (in.hasRemaining()) {
@@ -169,7 +169,7 @@ public final class KeyIndex {
         return new KeyIndex(buckets.build(), size);
     }
 
-    void measure(Footprint.Visitor visitor) {
+    public void measure(Footprint.Visitor visitor) {
         buckets.measure(visitor, Footprint.LONGS);
     }
 

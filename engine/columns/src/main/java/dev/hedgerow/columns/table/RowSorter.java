@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class RowSorter {
     private static final int PREFIX = 7;
 
     private final Column column;
+    private final Form form;
     private final ResourceAccount account;
     private final int[] rows;
     private final long[] keys;
@@ -37,7 +39,8 @@ final class RowSorter {
     private RowSorter(Column column, ResourceAccount account) {
         this.column = column;
         this.account = account;
-        this.rows = new int[column.rows()];
+        this.form = column.sortedAs();
+        this.rows = new int[size(column)];
         this.keys = new long[rows.length];
         this.movedRows = new int[rows.length];
         this.movedKeys = new long[rows.length];
@@ -49,12 +52,11 @@ final class RowSorter {
 
     /** About the memory that sorting needs while it runs. */
     static long bytes(Column column) {
-        return (hasKeys(column) ? 24L : 128L) * column.rows();
+        return (column.sortedAs() == Form.OBJECT ? 128L : 24L) * size(column);
     }
 
-    private static boolean hasKeys(Column column) {
-        Form form = column.type().form();
-        return form == Form.NUMBER || form == Form.REAL || column.type().isText();
+    private static int size(Column column) {
+        return column.isSparse() ? column.filled().mapToInt(Chunk::rows).sum() : column.rows();
     }
 
     private void step() {
@@ -66,16 +68,19 @@ final class RowSorter {
     private int[] sort() {
         int values = 0;
         int nulls = 0;
-        for (int row = 0; row < rows.length; row++) {
-            step();
-            if (column.chunk(row).isNull(row & Chunk.MASK)) {
-                movedRows[nulls++] = row;
-            } else {
-                rows[values++] = row;
+        for (int first = 0, end = column.rows(); first < end; first += Chunk.ROWS) {
+            Chunk chunk = column.chunk(first);
+            for (int place = 0; place < chunk.rows(); place++) {
+                step();
+                if (!chunk.isNull(place)) {
+                    rows[values++] = first + place;
+                } else if (!column.isSparse()) {
+                    movedRows[nulls++] = first + place;
+                }
             }
         }
         System.arraycopy(movedRows, 0, rows, values, nulls);
-        if (hasKeys(column)) {
+        if (form != Form.OBJECT) {
             Deque<Run> runs = new ArrayDeque<>();
             runs.push(new Run(0, values, 0));
             while (!runs.isEmpty()) {
@@ -84,7 +89,7 @@ final class RowSorter {
         } else {
             sortObjects(values);
         }
-        return rows;
+        return column.isSparse() ? Arrays.copyOf(rows, values) : rows;
     }
 
     private void sortObjects(int count) {
@@ -119,9 +124,7 @@ final class RowSorter {
                 }
             }
         }
-        for (int from = run.from(), to = from;
-                column.type().isText() && from < run.to();
-                from = to) {
+        for (int from = run.from(), to = from; form == Form.TEXT && from < run.to(); from = to) {
             while (to < run.to() && keys[to] == keys[from]) {
                 to++;
             }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A secondary index: all row numbers of a column, sorted by value and then by number, with nulls
  * last. It is a copy-on-write B+-tree of two levels that stores no keys, so a row takes 4 bytes.
- * Deleted rows stay in it, as they do in the column. Immutable.
+ * Deleted rows stay in it, as they do in the column. The nulls of a sparse column are left out.
+ * Immutable.
  */
 public final class SortedRows {
     private static final int LEAF = 512;
@@ -134,14 +135,14 @@ public final class SortedRows {
         int after = other.rows();
         for (int row : changed) {
             account.checkpoint();
-            if (row < before) {
+            if (row < before && isListed(column, row)) {
                 remove(edited, isBefore(column, row));
             }
         }
         // the remaining rows have the same values in both versions
         for (int row : changed) {
             account.checkpoint();
-            if (row < after) {
+            if (row < after && isListed(other, row)) {
                 insert(edited, row, isBefore(other, row));
             }
         }
@@ -159,7 +160,8 @@ public final class SortedRows {
             }
             account.checkpoint();
             for (int row = first; row < Math.min(all, first + Chunk.ROWS); row++) {
-                if (row >= common || !Objects.equals(column.stored(row), other.stored(row))) {
+                if ((row >= common && !column.isSparse())
+                        || !Objects.equals(column.stored(row), other.stored(row))) {
                     changed.add(row);
                 }
             }
@@ -168,6 +170,10 @@ public final class SortedRows {
             }
         }
         return changed;
+    }
+
+    private static boolean isListed(Column column, int row) {
+        return !column.isSparse() || column.stored(row) != null;
     }
 
     private static IntPredicate isBefore(Column column, int row) {

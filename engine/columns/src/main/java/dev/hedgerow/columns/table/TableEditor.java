@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Deletions come first, so that new relationships never meet deleted nodes. Rows of the system are
  * left out, because queries do not see them.
  */
-public final class TableEditor {
+final class TableEditor {
     /** Changes between two checks. */
     private static final int STEP = 1_000;
 
@@ -34,17 +34,8 @@ public final class TableEditor {
         this.check = check;
     }
 
-    /** The tables after some changes. */
-    public static GraphTables apply(GraphTables tables, List<Change> changes) {
-        return apply(tables, changes, () -> {});
-    }
-
-    /**
-     * The tables after some changes.
-     *
-     * @param check is called again and again; it can end the work with an exception
-     */
-    public static GraphTables apply(GraphTables tables, List<Change> changes, Runnable check) {
+    /** See {@link Tables#with}. */
+    static GraphTables apply(GraphTables tables, List<Change> changes, Runnable check) {
         return new TableEditor(check).changed(tables, changes);
     }
 

@@ -12,7 +12,9 @@ import dev.hedgerow.schema.ValueType;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +46,8 @@ public final class TablesDirectory {
         }
     }
 
-    private static void section(ByteArrayOutputStream out, ByteBuffer bytes) {
+    /** Appends bytes with their length. */
+    public static void section(ByteArrayOutputStream out, ByteBuffer bytes) {
         out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.remaining()).array());
         out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
     }
@@ -55,10 +58,13 @@ public final class TablesDirectory {
         if (ids != null) {
             all.add(ids);
         }
-        for (Column column : all) {
-            section(out, column.dictionary().write());
-            section(out, column.places());
-        }
+        all.forEach(column -> column(out, column));
+    }
+
+    /** Appends the sections of a column. */
+    public static void column(ByteArrayOutputStream out, Column column) {
+        section(out, column.dictionary().write());
+        section(out, column.places());
     }
 
     /**
@@ -93,7 +99,8 @@ public final class TablesDirectory {
         return new GraphTables(schema, nodes, edges);
     }
 
-    private static ByteBuffer section(ByteBuffer in) {
+    /** Reads the next section. */
+    public static ByteBuffer section(ByteBuffer in) {
         int length = in.getInt();
         ByteBuffer section = in.slice(in.position(), length);
         in.position(in.position() + length);
@@ -110,8 +117,22 @@ public final class TablesDirectory {
         return column(in, new ColumnType(ValueType.Scalar.STRING), file);
     }
 
-    private static Column column(ByteBuffer in, ColumnType type, ChunkFile file) {
+    /** Reads the sections of a column. */
+    public static Column column(ByteBuffer in, ColumnType type, ChunkFile file) {
         Dictionary dictionary = Dictionary.read(section(in));
         return Column.at(type, dictionary, section(in), file);
+    }
+
+    /** Appends a section with distinct names. */
+    public static void names(ByteArrayOutputStream out, Collection<String> names) {
+        var all = new Dictionary();
+        names.forEach(all::code);
+        section(out, all.write());
+    }
+
+    /** Reads a section with names. */
+    public static List<String> names(ByteBuffer in) {
+        Dictionary all = Dictionary.read(section(in));
+        return IntStream.range(0, all.size()).mapToObj(all::text).toList();
     }
 }

@@ -2,7 +2,6 @@ package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.TableEditor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.Change;
@@ -188,7 +187,7 @@ final class PendingChanges {
         var changes = new ArrayList<Change>();
         nodes.values().forEach(each -> changes.add(nodeChange(each)));
         relationships.values().forEach(each -> changes.add(edgeChange(each)));
-        return TableEditor.apply(tables, changes, check);
+        return tables.with(changes, check);
     }
 
     private static Change.Kind kind(PendingEntity entity) {

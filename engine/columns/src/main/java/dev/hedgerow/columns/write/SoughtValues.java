@@ -58,7 +58,7 @@ final class SoughtValues {
                     return (value != null && points.contains(value))
                             || ranges.stream().anyMatch(range -> range.contains(value));
                 };
-        return new ReadSet.Search(type, property, matches, typedPoints());
+        return new ReadSet.Search.ByValue(type, property, matches, typedPoints());
     }
 
     private Optional<List<Object>> typedPoints() {

@@ -1,12 +1,13 @@
 package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.read.ElementIds;
+import dev.hedgerow.columns.read.NumericIds;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.Change;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The private workspace of one write statement. Changes are buffered, and applied to copy-on-write
  * tables before a read that depends on them (read-your-writes). Confined to one thread.
  */
-public final class WritableGraph implements GraphData {
+public final class WritableGraph implements WritableTables {
     private final GraphTables base;
     private final ReadLog reads;
     private final EntityWriter writer;
@@ -46,32 +47,24 @@ public final class WritableGraph implements GraphData {
         this.pending = new PendingChanges(base);
     }
 
-    /**
-     * Ends the changes, so that results can show deleted entities.
-     *
-     * @return the tables with all changes
-     */
+    @Override
     public GraphTables finish() {
         apply();
         finished = true;
         return tables;
     }
 
-    /** The changes that make the base version equal to this one. */
+    @Override
     public List<Change> changes() {
         return new ChangedRows(base, tables).changes(changed);
     }
 
-    /**
-     * What the changes depend on.
-     *
-     * @param at the commit of the base version
-     */
+    @Override
     public ReadSet reads(CommitTimestamp at) {
         return reads.readSet(at);
     }
 
-    /** The entities that were written. */
+    @Override
     public List<EntityKey> touched() {
         return List.copyOf(changed);
     }
@@ -267,5 +260,15 @@ public final class WritableGraph implements GraphData {
         return ElementIds.of(
                 tables.edges().get(TablesGraph.place(relationship)).type(),
                 (EntityKey.EdgeKey) relationship(relationship).key());
+    }
+
+    @Override
+    public long numericNodeId(long node) {
+        return NumericIds.of(tables, (EntityKey.NodeKey) node(node).key(), node);
+    }
+
+    @Override
+    public long numericRelationshipId(long relationship) {
+        return NumericIds.of(relationshipId(relationship));
     }
 }

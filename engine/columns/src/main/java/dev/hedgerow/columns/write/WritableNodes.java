@@ -2,8 +2,10 @@ package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.KeyValues;
+import dev.hedgerow.columns.read.NumericIds;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.Cursors;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NodeSet;
@@ -94,15 +96,7 @@ final class WritableNodes implements NodeSet {
                 byValue(i, ranges, account, cursors);
             }
         }
-        return nodes -> {
-            for (; !cursors.isEmpty(); cursors.removeFirst()) {
-                int count = cursors.getFirst().next(nodes);
-                if (count > 0) {
-                    return count;
-                }
-            }
-            return 0;
-        };
+        return Cursors.concatenated(cursors.toArray(Cursor[]::new));
     }
 
     private Cursor byKey(NodeType type, List<Object> key) {
@@ -122,6 +116,19 @@ final class WritableNodes implements NodeSet {
             }
         }
         return Cursor.EMPTY;
+    }
+
+    @Override
+    public Cursor numbered(long id) {
+        long[] found =
+                NumericIds.nodes(graph.tables(), id)
+                        .filter(node ->
+                                contains(node)
+                                        && !graph.node(node).isDeleted()
+                                        && graph.numericNodeId(node) == id)
+                        .toArray();
+        // only a scan sees new nodes, and records that none of a later commit has the id
+        return found.length == 0 ? scan() : recorded(Cursor.of(found), _ -> true);
     }
 
     /**
@@ -172,21 +179,15 @@ final class WritableNodes implements NodeSet {
 
     /** The nodes that meet a condition; they join the read set. */
     private Cursor recorded(Cursor candidates, LongPredicate condition) {
-        return nodes -> {
-            for (int count = candidates.next(nodes); count > 0; count = candidates.next(nodes)) {
-                int found = 0;
-                for (int i = 0; i < count; i++) {
-                    if (condition.test(nodes[i])) {
-                        graph.reads().addNode(nodes[i]);
-                        nodes[found++] = nodes[i];
+        return Cursors.filtered(
+                candidates,
+                node -> {
+                    boolean holds = condition.test(node);
+                    if (holds) {
+                        graph.reads().addNode(node);
                     }
-                }
-                if (found > 0) {
-                    return found;
-                }
-                graph.check();
-            }
-            return 0;
-        };
+                    return holds;
+                },
+                graph::check);
     }
 }

@@ -18,7 +18,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.ValueCodec;
+import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
@@ -241,8 +241,7 @@ final class NodeIdentity {
                                 || theirs == null
                                 || (!(ours instanceof RowConverter.Failed)
                                         && Arrays.equals(
-                                                ValueCodec.encode(ours),
-                                                Tuple.of(theirs).encode()));
+                                                Values.encode(ours), Tuple.of(theirs).encode()));
                     });
         }
 

@@ -37,7 +37,7 @@ public final class IndexedRowWriter {
 
     /** Whether the rows of the type need nothing but {@link #plain}. */
     public boolean isPlain(TypeRowCodec type) {
-        return !type.isDerived() && pending.of(type.type().number()) == null;
+        return !type.isDerived() && !type.isOpen() && pending.of(type.type().number()) == null;
     }
 
     /** Writes a row that has no index entries. */
@@ -69,6 +69,9 @@ public final class IndexedRowWriter {
             uniques.add(row, change, before, prepared);
         }
         TypeRowCodec type = row.type().rows();
+        if (type.isOpen()) {
+            type.violations(after, row.place()).forEach(violations);
+        }
         for (Constraint.Index index : type.indexes()) {
             Optional<Tuple> old = type.place(index, ref, before);
             Optional<Tuple> now = type.place(index, ref, after);

@@ -8,7 +8,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.schema.MergePolicy;
+import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;

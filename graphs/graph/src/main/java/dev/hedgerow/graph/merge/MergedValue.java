@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.schema.MergePolicy;
+import dev.hedgerow.schema.Property.MergePolicy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -18,7 +18,8 @@ final class MergedValue {
             case OURS, MANUAL -> ours;
             case THEIRS -> theirs;
             case UNION -> union(ours, theirs);
-            case MAX -> max(ours, theirs);
+            case MAX -> extreme(ours, theirs, 1);
+            case MIN -> extreme(ours, theirs, -1);
         };
     }
 
@@ -32,11 +33,15 @@ final class MergedValue {
         return List.copyOf(all);
     }
 
-    private static @Nullable Object max(@Nullable Object ours, @Nullable Object theirs) {
+    /**
+     * @param sign 1 for the greater value, -1 for the lesser
+     */
+    private static @Nullable Object extreme(
+            @Nullable Object ours, @Nullable Object theirs, int sign) {
         if (ours == null || theirs == null) {
             return ours == null ? theirs : ours;
         }
-        return compare(ours, theirs) >= 0 ? ours : theirs;
+        return sign * Integer.signum(compare(ours, theirs)) >= 0 ? ours : theirs;
     }
 
     private static int compare(Object a, Object b) {

@@ -20,8 +20,8 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
@@ -62,7 +62,7 @@ final class ObstacleSearch {
         deadline = context.environment().clock().deadline(TIME_MAX);
     }
 
-    List<SchemaMigrationResult.Assessment> assess(SchemaPlan plan) {
+    List<SchemaMigrationResult.Assessment> assess(Schemas.Plan plan) {
         // the sorters spill beyond this, and the account is released with its request
         long sorted =
                 plan.steps().stream()
@@ -96,7 +96,7 @@ final class ObstacleSearch {
         return plan.steps().stream().map(this::assessment).toList();
     }
 
-    private void skip(SchemaPlan plan, EntityType type) {
+    private void skip(Schemas.Plan plan, EntityType type) {
         plan.steps().stream()
                 .filter(step ->
                         step.category().readsRows()
@@ -191,7 +191,7 @@ final class ObstacleSearch {
     }
 
     /** The types are copied together, so the first step gets all obstacles. */
-    private void searchKeys(SchemaPlan plan, List<SchemaStep.ChangeKey> keys, RowMapper target) {
+    private void searchKeys(Schemas.Plan plan, List<SchemaStep.ChangeKey> keys, RowMapper target) {
         read += keys.stream().mapToLong(key -> stored.count(key.before())).sum();
         if (read > rowsMax) {
             keys.forEach(key -> skip(plan, key.before()));

@@ -3,7 +3,9 @@ package dev.hedgerow.graph.migration;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowDefinition;
@@ -81,6 +83,11 @@ public final class RowRules {
 
     /** For {@code @unique}, this checks only the size of the values. */
     private void obeys(SchemaStep step, EntityType type, Constraint constraint) {
+        if (constraint.labelRule().isPresent()) {
+            LabelRule rule = constraint.labelRule().get();
+            rules.add(new Rule(step, row -> rule.violation(OpenRow.of(row), "").stream().toList()));
+            return;
+        }
         List<Property> columns =
                 constraint.properties().stream().map(type.shape()::property).toList();
         var alone = new RowDefinition(columns, List.of(), List.of(constraint), type.shape().next());

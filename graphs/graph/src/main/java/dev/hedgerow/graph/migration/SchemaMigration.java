@@ -22,7 +22,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
@@ -53,8 +52,8 @@ public final class SchemaMigration {
         this.context = context;
     }
 
-    private SchemaPlan plan(BranchSnapshot open, Schema requested) {
-        SchemaPlan plan =
+    private Schemas.Plan plan(BranchSnapshot open, Schema requested) {
+        Schemas.Plan plan =
                 plan(open.layers().layers().getFirst().reader(), open.branch(), requested);
         var steps = new ArrayList<>(plan.steps());
         for (var each :
@@ -65,10 +64,10 @@ public final class SchemaMigration {
         if (open.branch().pendingVersion() != 0 && !continues(open.branch(), plan)) {
             steps.add(new SchemaStep.AbandonChange(open.branch().pendingVersion()));
         }
-        return new SchemaPlan(plan.result(), steps);
+        return new Schemas.Plan(plan.result(), steps);
     }
 
-    private SchemaPlan plan(Reader reader, BranchRecord branch, Schema requested) {
+    private Schemas.Plan plan(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
         return Schemas.evolve(
                 context.rows(version).schema(),
@@ -77,7 +76,7 @@ public final class SchemaMigration {
                 SchemaVersions.ancestors(reader, context.id(), version));
     }
 
-    private boolean continues(BranchRecord branch, SchemaPlan plan) {
+    private boolean continues(BranchRecord branch, Schemas.Plan plan) {
         return branch.pendingVersion() != 0
                 && Schemas.print(context.rows(branch.pendingVersion()).schema())
                         .equals(Schemas.print(plan.result()))
@@ -88,7 +87,7 @@ public final class SchemaMigration {
     public SchemaMigrationResult.Preview assess(String branch, Schema requested, long rowsMax) {
         try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
             int version = open.branch().schemaVersion();
-            SchemaPlan plan = plan(open, requested);
+            Schemas.Plan plan = plan(open, requested);
             int result =
                     continues(open.branch(), plan)
                             ? open.branch().pendingVersion()
@@ -116,7 +115,7 @@ public final class SchemaMigration {
                     "The branch '%s' follows version %d of the schema, not %d: plan again"
                             .formatted(name, version, ifVersion.get()));
         }
-        SchemaPlan plan = plan(tx, branch, requested);
+        Schemas.Plan plan = plan(tx, branch, requested);
         List<String> steps = plan.steps().stream().map(SchemaStep::toString).toList();
         Schema current = context.rows(version).schema();
         if (continues(branch, plan)) {

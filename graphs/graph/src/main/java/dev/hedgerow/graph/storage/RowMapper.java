@@ -17,6 +17,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +135,11 @@ public final class RowMapper {
                 EntityKeyCodec.decode(type.from().key(), ref.from()),
                 EntityKeyCodec.decode(type.to().key(), ref.to()),
                 EntityKeyCodec.decode(type.key(), ref.key()));
+    }
+
+    /** The row that marks an id of an open graph as retired. */
+    public NodeRef retired(UUID id) {
+        return new NodeRef(schema.node(OpenRow.RETIRED).orElseThrow().number(), Tuple.of(id));
     }
 
     /** The type of the nodes at one end of the edges. */

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Tuple;
 import java.util.Collection;
@@ -68,6 +69,8 @@ public final class Sizes {
             case Json json -> json.text().length() + 2L;
             case Blob blob -> blob.bytes().length + 2L;
             case Vector vector -> 4L * vector.components().length;
+            case OpenValues.Floats floats -> (long) floats.width() * floats.size();
+            case Map<?, ?> properties -> of(properties.keySet()) + of(properties.values());
             case Collection<?> list -> of(list);
             case null, default -> SMALL;
         };

@@ -1,9 +1,11 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCodec;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Codecs and checks for the rows of one node or edge type. They are created once for each type. */
@@ -161,6 +164,29 @@ public final class TypeRowCodec {
         return !uniques.isEmpty() || !indexes.isEmpty();
     }
 
+    /** Whether these are the nodes or relationships of an open graph. */
+    public boolean isOpen() {
+        return OpenRow.isOpen(type);
+    }
+
+    /**
+     * What a complete row of an open graph violates. A part of a row does not tell which rules
+     * apply.
+     */
+    public List<Violation> violations(@Nullable Map<Integer, Object> values, String place) {
+        return values != null && isOpen() ? OpenRow.of(values).violations(type, place) : List.of();
+    }
+
+    /** The id that a change of a row retires, if any; see {@link OpenRow}. */
+    public Optional<UUID> retired(
+            @Nullable Map<Integer, Object> before, @Nullable Map<Integer, Object> after) {
+        return before != null && after != null && isOpen()
+                ? Optional.of(OpenRow.of(before))
+                        .filter(old -> old.losesIdentityTo(OpenRow.of(after)))
+                        .map(OpenRow::id)
+                : Optional.empty();
+    }
+
     /** The values of a row in a unique constraint, for messages. */
     public String describe(Tuple taken) {
         Constraint.Columns columns =
@@ -169,6 +195,9 @@ public final class TypeRowCodec {
                         .findFirst()
                         .orElseThrow()
                         .columns();
+        if (columns.rule().isPresent()) {
+            return "values %s in the %s".formatted(taken.from(1).elements(), columns.rule().get());
+        }
         var text = new StringJoiner(" and ");
         int at = 1;
         if (columns.source()) {
@@ -195,6 +224,13 @@ public final class TypeRowCodec {
         }
         Tuple taken = Tuple.of(unique.number());
         Constraint.Columns columns = unique.columns();
+        if (columns.rule().isPresent()) {
+            return columns.rule()
+                    .get()
+                    .values(OpenRow.of(values))
+                    .map(Tuple::ofAll)
+                    .map(taken::with);
+        }
         if (ref instanceof Ref.EdgeRef edge) {
             taken = columns.source() ? taken.with((Object) edge.from()) : taken;
             taken = columns.target() ? taken.with((Object) edge.to()) : taken;

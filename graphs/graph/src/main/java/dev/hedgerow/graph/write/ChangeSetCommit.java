@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.store.Transaction;
 
@@ -40,6 +41,13 @@ public final class ChangeSetCommit {
         var writer = new ChangeSetWriter(tx, branchOverlay, rowMapper);
         writer.write(changeSet);
         uniqueness.write(tx);
+        if (rowMapper.schema().isOpen()) {
+            rowMapper.all().stream()
+                    .filter(TypeRowCodec::isOpen)
+                    .forEach(type ->
+                            LabelConflicts.write(
+                                    tx, branchOverlay.space(), type.type(), changeSet));
+        }
         if (always || !writer.changed().isEmpty()) {
             CommitCodec.write(tx, branchOverlay.space(), head, writer.counts(), writer.changed());
         }

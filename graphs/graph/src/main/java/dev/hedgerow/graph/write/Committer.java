@@ -195,6 +195,7 @@ public final class Committer {
         Violations violations = typed.violations().fresh();
         var rowApplier = new RowApplier(changeSet, reader, rowMapper, violations);
         typed.list().forEach(rowApplier::apply);
+        rowApplier.retireIds();
         if (!rowApplier.outdated().isEmpty()) {
             throw new WriteRejected(new Conflict(branchOverlay.head(), rowApplier.outdated()));
         }

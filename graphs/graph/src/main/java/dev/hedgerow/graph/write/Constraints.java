@@ -45,6 +45,9 @@ public final class Constraints {
             }
             TypeChange change = rowMapper.pending().of(entry.ref().type());
             Map<Integer, Object> after = entry.after();
+            if (entry.isChanged()) {
+                rowMapper.of(entry.ref()).violations(after, entry.place()).forEach(violations::add);
+            }
             if (change != null && after != null && entry.isChanged()) {
                 var _ = change.prepare(after, entry.place(), violations::add);
             }

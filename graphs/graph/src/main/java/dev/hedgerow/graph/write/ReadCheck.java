@@ -19,6 +19,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -28,8 +29,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Optimistic concurrency control for statements: refuses a commit if a later one changed what its
@@ -138,7 +141,14 @@ public final class ReadCheck {
     private void depend(Transaction tx, BranchKeys space) {
         types.values().forEach(type -> tx.addReadConflict(space.rows(type)));
         entities.forEach(ref -> tx.addReadConflict(space.row(ref)));
-        searches.values().forEach(list -> list.forEach(search -> depend(tx, space, search)));
+        for (ReadSet.Search search : searches.values().stream().flatMap(List::stream).toList()) {
+            switch (search) {
+                case ReadSet.Search.ByValue byValue -> depend(tx, space, byValue);
+                case ReadSet.Search.ByLabels byLabels ->
+                        LabelConflicts.read(
+                                tx, space, rowMapper.of(search.type()).type(), byLabels.scopes());
+            }
+        }
         for (Adjacency each : adjacencies) {
             tx.addReadConflict(
                     each.outgoing()
@@ -148,7 +158,7 @@ public final class ReadCheck {
     }
 
     /** Reads the keys that a writer changes when a node gets a sought value. */
-    private void depend(Transaction tx, BranchKeys space, ReadSet.Search search) {
+    private void depend(Transaction tx, BranchKeys space, ReadSet.Search.ByValue search) {
         int type = search.type().number();
         List<Property> property = List.of(search.property());
         TypeRowCodec codec = rowMapper.of(search.type());
@@ -192,13 +202,31 @@ public final class ReadCheck {
         if (ofType == null) {
             return false;
         }
-        return now.get(space -> space.row(ref))
-                .map(entry -> rowMapper.values(ref, entry.value()))
-                .filter(values ->
-                        ofType.stream()
-                                .anyMatch(each ->
-                                        each.matches().test(values.get(each.property().number()))))
-                .isPresent();
+        Optional<Map<Integer, Object>> row =
+                now.get(space -> space.row(ref)).map(entry -> rowMapper.values(ref, entry.value()));
+        return ofType.stream()
+                .anyMatch(search ->
+                        switch (search) {
+                            case ReadSet.Search.ByValue each ->
+                                    row.filter(values ->
+                                                    each.matches()
+                                                            .test(
+                                                                    values.get(
+                                                                            each.property()
+                                                                                    .number())))
+                                            .isPresent();
+                            case ReadSet.Search.ByLabels each ->
+                                    each.wasScanned()
+                                                    .test(
+                                                            (UUID)
+                                                                    Objects.requireNonNull(
+                                                                            ref.tuple()
+                                                                                    .elements()
+                                                                                    .getLast()))
+                                            || row.map(OpenRow::of)
+                                                    .filter(each.matches())
+                                                    .isPresent();
+                        });
     }
 
     private boolean contains(Ref ref) {

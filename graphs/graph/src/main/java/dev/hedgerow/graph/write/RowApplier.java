@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.OpenRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,25 @@ public final class RowApplier {
             if (after != null) {
                 changeSet.set(entry, after);
             }
+        }
+    }
+
+    /**
+     * Retires the ids of an open graph's entities that have lost their identity. It follows the
+     * last row.
+     */
+    void retireIds() {
+        for (StagedEntity entry :
+                rowMapper.schema().isOpen()
+                        ? List.copyOf(changeSet.all())
+                        : List.<StagedEntity>of()) {
+            rowMapper
+                    .of(entry.ref())
+                    .retired(entry.before(), entry.after())
+                    .ifPresent(id ->
+                            changeSet.set(
+                                    reader.take(rowMapper.retired(id), entry.place()),
+                                    Map.of(OpenRow.ID, id)));
         }
     }
 

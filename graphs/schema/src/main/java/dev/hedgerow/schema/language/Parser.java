@@ -32,8 +32,8 @@ final class Parser {
         this.marks = new AnnotationParser(tokenStream);
     }
 
-    static List<Declaration> parse(String text, Problems problems) {
-        return new Parser(Lexer.tokens(text, problems), problems).file();
+    static List<Declaration> parse(List<Token> tokens, Problems problems) {
+        return new Parser(tokens, problems).file();
     }
 
     private List<Declaration> file() {

@@ -20,7 +20,7 @@ public final class PartNumbers {
     private PartNumbers() {}
 
     /** The constraint with the new numbers of its properties. */
-    static Constraint moved(Constraint constraint, Map<Integer, Integer> numbers) {
+    public static Constraint moved(Constraint constraint, Map<Integer, Integer> numbers) {
         return switch (constraint) {
             case Constraint.Unique(int number, Columns columns) ->
                     new Constraint.Unique(number, moved(columns, numbers));
@@ -30,16 +30,17 @@ public final class PartNumbers {
                     new Constraint.Range(number, numbers.getOrDefault(property, 0), min, max);
             case Constraint.Check(int number, int property, var pattern) ->
                     new Constraint.Check(number, numbers.getOrDefault(property, 0), pattern);
+            case Constraint.OnLabel _ -> constraint;
         };
     }
 
     private static Columns moved(Columns columns, Map<Integer, Integer> numbers) {
         List<Integer> properties =
                 columns.properties().stream().map(n -> numbers.getOrDefault(n, 0)).toList();
-        return new Columns(properties, columns.source(), columns.target());
+        return new Columns(properties, columns.source(), columns.target(), columns.rule());
     }
 
-    static Property with(Property property, int number, Optional<Object> filler) {
+    public static Property with(Property property, int number, Optional<Object> filler) {
         return new Property(
                 number,
                 property.name(),
@@ -50,12 +51,12 @@ public final class PartNumbers {
                 property.annotations());
     }
 
-    static NodeType with(NodeType type, int number, RowDefinition shape) {
+    public static NodeType with(NodeType type, int number, RowDefinition shape) {
         return new NodeType(number, type.name(), type.interfaces(), shape, type.annotations());
     }
 
     /** The edge type with the node types of the same names in the other map. */
-    static EdgeType with(
+    public static EdgeType with(
             EdgeType type, int number, RowDefinition shape, Map<String, NodeType> nodes) {
         return new EdgeType(
                 number,
@@ -127,7 +128,7 @@ public final class PartNumbers {
     }
 
     /** The numbers that no version of the type has used. */
-    static RowDefinition.NextNumbers next(EntityType type, List<Schema> versions) {
+    public static RowDefinition.NextNumbers next(EntityType type, List<Schema> versions) {
         return versions.stream()
                 .flatMap(version -> version.find(type.number()).stream())
                 .map(each -> each.shape().next())

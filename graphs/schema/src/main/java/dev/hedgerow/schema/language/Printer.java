@@ -34,6 +34,9 @@ public final class Printer {
 
     /** See {@link dev.hedgerow.schema.Schemas#print}. */
     public static String print(Schema schema) {
+        if (schema.isOpen()) {
+            return OpenPrinter.print(schema);
+        }
         var printer = new Printer();
         printer.nodes(schema);
         schema.declarations().forEach(pairs -> printer.edge(pairs.getFirst(), ends(pairs)));
@@ -65,7 +68,7 @@ public final class Printer {
     }
 
     /** The ends of a declaration: {@code Person -> Post | Comment}. */
-    static String ends(List<EdgeType> pairs) {
+    public static String ends(List<EdgeType> pairs) {
         EdgeType.Declaration declaration = pairs.getFirst().declaration();
         return end(declaration.sourceInterfaces(), pairs.stream().map(EdgeType::from))
                 + " -> "
@@ -184,7 +187,7 @@ public final class Printer {
                 }
             }
             case Constraint.Unique _, Constraint.Index _ -> {}
-            case Constraint.Range _, Constraint.Check _ -> {}
+            case Constraint.Range _, Constraint.Check _, Constraint.OnLabel _ -> {}
         }
     }
 
@@ -212,6 +215,7 @@ public final class Printer {
                     line("index", names(shape, columns) + more);
                 }
             }
+            case Constraint.OnLabel _ -> {}
             case Constraint.Range range ->
                     line(
                             "range",
@@ -280,7 +284,7 @@ public final class Printer {
         return plain.length() <= PLAIN_MAX ? plain : quoted(number.toString());
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         var quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -2,8 +2,8 @@ package dev.hedgerow.schema.language;
 
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.schema.Annotation;
-import dev.hedgerow.schema.MergePolicy;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
 import dev.hedgerow.schema.Values;
@@ -145,8 +145,11 @@ final class PropertyCompiler {
                     "there is: " + String.join(", ", words));
         } else if (word.equals("union") && !(type instanceof ValueType.ListOf)) {
             problems.report(mark.name(), "@merge(union) requires a list, not " + type);
-        } else if (word.equals("max") && !isOrdered(type)) {
-            problems.report(mark.name(), type + " has no greatest value for @merge(max)");
+        } else if ((word.equals("max") || word.equals("min")) && !isOrdered(type)) {
+            problems.report(
+                    mark.name(),
+                    "%s has no %s value for @merge(%s)"
+                            .formatted(type, word.equals("max") ? "greatest" : "least", word));
         }
     }
 

@@ -127,7 +127,7 @@ final class RowDefinitionCompiler {
             case Constraint.Index(_, Columns columns, _) when isOwn(columns) ->
                     2 * properties.indexOf(columns.properties().getFirst()) + 1;
             case Constraint.Unique _, Constraint.Index _ -> Integer.MAX_VALUE;
-            case Constraint.Range _, Constraint.Check _ -> Integer.MAX_VALUE;
+            case Constraint.Range _, Constraint.Check _, Constraint.OnLabel _ -> Integer.MAX_VALUE;
         };
     }
 

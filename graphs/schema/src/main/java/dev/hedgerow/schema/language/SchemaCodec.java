@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *        (numbers of properties), (numbers of constraints), (property, filler, ...),
  *        ((converted property, from version, replaced property, expression or null) ...))
  * edge type: the same, then (declaration id, (source interfaces), (target interfaces))
+ *
+ * open schema: (2, version, seed, rules of nodes, rules of relationships)
+ * rules: (next number, (number, name, kind, label, (properties), argument) ...)
  * </pre>
  */
 public final class SchemaCodec {
@@ -37,11 +41,20 @@ public final class SchemaCodec {
     public static final int BYTES_MAX = 1_000_000;
 
     private static final long FORMAT = 1;
+    private static final long OPEN = 2;
     private static final int HEAD = 4;
 
     private SchemaCodec() {}
 
     public static Tuple encode(Schema schema) {
+        if (schema.isOpen()) {
+            return Tuple.of(
+                    OPEN,
+                    schema.version(),
+                    schema.seed(),
+                    rules(schema.nodes().getFirst()),
+                    rules(schema.edges().getFirst()));
+        }
         List<@Nullable Object> elements = new ArrayList<>();
         elements.add(FORMAT);
         elements.add(schema.version());
@@ -53,6 +66,40 @@ public final class SchemaCodec {
             elements.add(encode(type.declaration()));
         }
         return Tuple.ofAll(elements);
+    }
+
+    private static Tuple rules(EntityType type) {
+        List<Object> elements = new ArrayList<>(List.of(type.shape().next().constraint()));
+        for (Constraint each : type.constraints()) {
+            LabelRule rule = each.labelRule().orElseThrow();
+            elements.add(
+                    Tuple.of(
+                            each.number(),
+                            rule.name(),
+                            rule.kind().name(),
+                            rule.label(),
+                            Tuple.ofAll(rule.properties()),
+                            rule.argument()));
+        }
+        return Tuple.ofAll(elements);
+    }
+
+    private static RowDefinition rules(Tuple stored, boolean isOfNodes) {
+        var constraints = new ArrayList<Constraint>();
+        for (int i = 1; i < stored.size(); i++) {
+            Tuple rule = stored.tuple(i);
+            constraints.add(
+                    Constraint.of(
+                            (int) rule.number(0),
+                            new LabelRule(
+                                    rule.string(1),
+                                    LabelRule.Kind.valueOf(rule.string(2)),
+                                    isOfNodes,
+                                    rule.string(3),
+                                    strings(rule.tuple(4)),
+                                    rule.string(5))));
+        }
+        return SystemTypes.shape(isOfNodes, constraints, (int) stored.number(0));
     }
 
     private static Tuple encode(EdgeType.Declaration declaration) {
@@ -123,6 +170,13 @@ public final class SchemaCodec {
     /** Decodes the result of {@link #encode}. Fails with CORRUPT if it is invalid. */
     public static Schema decode(Tuple stored) {
         try {
+            if (stored.number(0) == OPEN) {
+                return SystemTypes.open(
+                        (int) stored.number(1),
+                        stored.string(2),
+                        rules(stored.tuple(3), true),
+                        rules(stored.tuple(4), false));
+            }
             if (stored.number(0) != FORMAT) {
                 throw HedgerowException.of(
                         Failure.CORRUPT,
@@ -130,7 +184,7 @@ public final class SchemaCodec {
                                 .formatted(stored.number(0), FORMAT));
             }
             return numbered(stored, SchemaCompiler.compile("stored schema", stored.string(3)));
-        } catch (IllegalStateException | IndexOutOfBoundsException e) {
+        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw HedgerowException.causedBy(e, Failure.CORRUPT, "A stored schema is damaged");
         } catch (HedgerowException e) {
             if (e.failure() == Failure.CORRUPT) {

@@ -66,7 +66,12 @@ public final class SchemaCompiler {
                     "");
             problems.throwIfAny();
         }
-        List<Declaration> declarations = Parser.parse(text, problems);
+        List<Token> tokens = Lexer.tokens(text, problems);
+        if (tokens.getFirst().kind() == Token.Kind.NAME
+                && tokens.getFirst().text().equals("open")) {
+            return OpenCompiler.compile(tokens, problems);
+        }
+        List<Declaration> declarations = Parser.parse(tokens, problems);
         if (problems.isFull()) {
             problems.throwIfAny();
         }

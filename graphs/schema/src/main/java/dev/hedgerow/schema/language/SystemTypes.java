@@ -1,20 +1,34 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.Annotation;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Types that every schema has and no schema text declares. Their names begin with an underscore,
- * which names of a schema cannot, and their numbers are below those of all other types.
+ * Types that no schema text declares: that of the saved queries, which every schema has, and those
+ * of open graphs.
  */
 public final class SystemTypes {
+    /** The annotation of an open graph's node type that has its seed. */
+    public static final String SEED = "seed";
+
     private static final int QUERIES = 0;
+    private static final int NODES = 1;
+    private static final int RETIRED = 2;
+    private static final int RELATIONSHIPS = 3;
 
     /** The queries that belong to a graph. */
     public static final NodeType QUERY =
@@ -40,6 +54,80 @@ public final class SystemTypes {
                     List.of());
 
     private SystemTypes() {}
+
+    /** Version 1 of an open schema, without a seed. Its rules are numbered in their order. */
+    public static Schema open(List<LabelRule> rules) {
+        return open(1, "", numbered(rules, true), numbered(rules, false));
+    }
+
+    private static RowDefinition numbered(List<LabelRule> rules, boolean isOfNodes) {
+        var constraints = new ArrayList<Constraint>();
+        rules.stream()
+                .filter(rule -> rule.isOfNodes() == isOfNodes)
+                .forEach(rule -> constraints.add(Constraint.of(constraints.size() + 1, rule)));
+        return shape(isOfNodes, constraints, constraints.size() + 1);
+    }
+
+    /** The rows of an open graph's nodes or relationships. */
+    static RowDefinition shape(
+            boolean isOfNodes, List<Constraint> constraints, int nextConstraint) {
+        var names = new ValueType.ListOf(Scalar.STRING);
+        return new RowDefinition(
+                List.of(
+                        property(OpenRow.ID, "id", Scalar.UUID, false),
+                        isOfNodes
+                                ? property(OpenRow.LABELS, "labels", names, List.of())
+                                : property(OpenRow.LABELS, "type", Scalar.STRING, false),
+                        property(OpenRow.IDENTITY, "identity", names, true),
+                        property(
+                                OpenRow.PROPERTIES,
+                                "properties",
+                                new ValueType.OpenMap(),
+                                OpenValues.ByName.EMPTY)),
+                isOfNodes ? List.of(OpenRow.ID) : List.of(OpenRow.LABELS, OpenRow.ID),
+                constraints,
+                new RowDefinition.NextNumbers(OpenRow.PROPERTIES + 1, nextConstraint));
+    }
+
+    /** An open schema with these definitions of its nodes and relationships. */
+    public static Schema open(
+            int version, String seed, RowDefinition nodes, RowDefinition relationships) {
+        var node =
+                new NodeType(
+                        NODES,
+                        OpenRow.NODE,
+                        List.of(),
+                        nodes,
+                        List.of(new Annotation(SEED, Optional.of(seed), Map.of())));
+        var id =
+                new RowDefinition(
+                        List.of(property(OpenRow.ID, "id", Scalar.UUID, false)),
+                        List.of(OpenRow.ID),
+                        List.of(),
+                        new RowDefinition.NextNumbers(OpenRow.ID + 1, 1));
+        var declaration =
+                new EdgeType.Declaration(OpenRow.RELATIONSHIP, RELATIONSHIPS, List.of(), List.of());
+        return new Schema(
+                version,
+                RELATIONSHIPS + 1,
+                List.of(),
+                List.of(node, new NodeType(RETIRED, OpenRow.RETIRED, List.of(), id, List.of())),
+                List.of(
+                        new EdgeType(
+                                RELATIONSHIPS,
+                                OpenRow.RELATIONSHIP,
+                                declaration,
+                                node,
+                                node,
+                                EdgeType.Rules.NONE,
+                                relationships,
+                                List.of())));
+    }
+
+    private static Property property(int number, String name, ValueType type, Object defaultValue) {
+        return new Property(
+                number, name, type, false, Optional.of(defaultValue), Optional.empty(), List.of());
+    }
 
     private static Property property(int number, String name, ValueType type, boolean nullable) {
         return new Property(

@@ -3,6 +3,7 @@ package dev.hedgerow.schema.value;
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -41,6 +42,7 @@ public final class JsonEncoder {
                 list.forEach(element -> plain.add(of(element, safe)));
                 yield plain;
             }
+            case OpenValues.ByName properties -> TaggedJson.write(properties, safe);
             case Map<?, ?> map -> {
                 var plain = new LinkedHashMap<String, @Nullable Object>();
                 map.forEach((name, member) -> plain.put(String.valueOf(name), of(member, safe)));

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
 import dev.hedgerow.schema.Vector;
@@ -36,6 +37,7 @@ public final class TupleConverter {
             case Blob(byte[] bytes) -> bytes;
             case Vector(float[] components) -> bytes(components);
             case List<?> list -> Tuple.ofAll(list.stream().map(TupleConverter::element).toList());
+            case OpenValues.ByName properties -> OpenCodec.encode(properties);
             default -> value;
         };
     }
@@ -57,6 +59,7 @@ public final class TupleConverter {
                 case Scalar.BLOB -> new Blob((byte[]) element);
                 case ValueType.VectorOf _ -> new Vector(floats((byte[]) element));
                 case ValueType.ListOf(ValueType inner) -> list(inner, (Tuple) element);
+                case ValueType.OpenMap _ -> OpenCodec.decode((Tuple) element);
                 case Scalar _, ValueType.Enumeration _ -> element;
             };
         } catch (ClassCastException | DateTimeException | ArithmeticException e) {
@@ -90,13 +93,13 @@ public final class TupleConverter {
         return Collections.unmodifiableList(values);
     }
 
-    private static byte[] bytes(float[] components) {
+    static byte[] bytes(float[] components) {
         var buffer = ByteBuffer.allocate(components.length * Float.BYTES);
         buffer.asFloatBuffer().put(components);
         return buffer.array();
     }
 
-    private static float[] floats(byte[] bytes) {
+    static float[] floats(byte[] bytes) {
         var components = new float[bytes.length / Float.BYTES];
         ByteBuffer.wrap(bytes).asFloatBuffer().get(components);
         return components;

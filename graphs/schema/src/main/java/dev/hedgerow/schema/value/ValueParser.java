@@ -90,6 +90,7 @@ public final class ValueParser {
             case ValueType.Enumeration words -> TextParser.enumeration(raw, words);
             case ValueType.VectorOf vector -> vector(raw, vector.dimensions());
             case ValueType.ListOf list -> list(raw, list.element());
+            case ValueType.OpenMap _ -> TaggedJson.properties(raw);
         };
     }
 

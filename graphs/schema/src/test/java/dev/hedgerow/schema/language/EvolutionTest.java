@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
@@ -32,13 +31,13 @@ class EvolutionTest {
         return Schemas.parse("s.pg", text);
     }
 
-    private static SchemaPlan ready(Schema from, String to) {
+    private static Schemas.Plan ready(Schema from, String to) {
         return Schemas.evolve(from, parse(to));
     }
 
     /** The steps that are not additive. They are the same for the stored result. */
     private static List<String> classified(String to) {
-        SchemaPlan plan = ready(parse(PEOPLE), to);
+        Schemas.Plan plan = ready(parse(PEOPLE), to);
         Schema stored = Schemas.decode(Schemas.encode(plan.result()));
         assertThat(classified(Schemas.compare(parse(PEOPLE), stored)))
                 .containsExactlyInAnyOrderElementsOf(classified(plan.steps()));
@@ -78,7 +77,7 @@ class EvolutionTest {
 
     @Test
     void additiveChangesAreStepsAndKeepAllNumbers() {
-        SchemaPlan plan =
+        Schemas.Plan plan =
                 ready(
                         parse(PEOPLE),
                         """
@@ -145,7 +144,7 @@ class EvolutionTest {
                 node Company { name: String @key }
                 edge Employs: Human -> Company @card(0..1) @rename_from("WorksAt") { since: Date? }
                 """;
-        SchemaPlan plan = ready(current, renamed);
+        Schemas.Plan plan = ready(current, renamed);
         assertThat(plan.steps().stream().map(Object::toString))
                 .contains(
                         "rename node Person to Human",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +108,7 @@ class SchemaFuzzTest {
         assertThat(Schemas.encode(again)).isEqualTo(Schemas.encode(result));
         assertThat(Schemas.evolve(result, requested))
                 .as(text)
-                .isEqualTo(new SchemaPlan(result, List.of()));
+                .isEqualTo(new Schemas.Plan(result, List.of()));
     }
 
     @Test

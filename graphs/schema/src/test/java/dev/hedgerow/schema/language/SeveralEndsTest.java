@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ class SeveralEndsTest {
     }
 
     private static List<String> plan(String before, String after) {
-        SchemaPlan plan = Schemas.evolve(parse(before), parse(after));
+        Schemas.Plan plan = Schemas.evolve(parse(before), parse(after));
         Schema stored = Schemas.decode(Schemas.encode(plan.result()));
         assertThat(stored.toString()).isEqualTo(parse(after).toString());
         assertThat(Schemas.compare(parse(before), stored)).hasSameSizeAs(plan.steps());

@@ -101,7 +101,7 @@ public final class MatchingRowSearch {
                                                 instanceof Values.Typed(Object value)
                                         && value != null
                                 ? Optional.of(
-                                        new ReadSet.Search(
+                                        new ReadSet.Search.ByValue(
                                                 nodes,
                                                 property,
                                                 value::equals,

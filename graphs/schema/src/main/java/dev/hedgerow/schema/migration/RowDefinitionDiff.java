@@ -1,4 +1,4 @@
-package dev.hedgerow.schema.language;
+package dev.hedgerow.schema.migration;
 
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
@@ -8,6 +8,7 @@ import dev.hedgerow.schema.RowDefinition.Conversion;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
+import dev.hedgerow.schema.language.PartNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -298,7 +299,7 @@ final class RowDefinitionDiff {
                     to instanceof ValueType.Decimal wider
                             && wider.scale() == scale
                             && wider.precision() >= precision;
-            case Scalar _, ValueType.VectorOf _ -> false;
+            case Scalar _, ValueType.VectorOf _, ValueType.OpenMap _ -> false;
         };
     }
 
@@ -342,6 +343,8 @@ final class RowDefinitionDiff {
     private Constraint added(Constraint now, String words) {
         if (now instanceof Constraint.Index index) {
             steps.add(new SchemaStep.AddIndex(after, index, words));
+        } else if (now.labelRule().filter(rule -> !rule.kind().isConstraint()).isPresent()) {
+            steps.add(new SchemaStep.Declare(after, now));
         } else if (before.constraints().stream().anyMatch(old -> implies(old, now))) {
             steps.add(new SchemaStep.RelaxConstraint(after, now, words));
         } else if (isAboutNewOnly(now)) {
@@ -360,6 +363,7 @@ final class RowDefinitionDiff {
             case Constraint.Range range -> isNewAndEmpty(range.property());
             case Constraint.Check check -> isNewAndEmpty(check.property());
             case Constraint.Index _ -> true;
+            case Constraint.OnLabel _ -> false;
         };
     }
 
@@ -384,7 +388,11 @@ final class RowDefinitionDiff {
                                     range.max().map(BigDecimal::negate));
             // a wider @unique is implied too, but its entries would have to be created from all
             // rows
-            case Constraint.Unique _, Constraint.Check _, Constraint.Index _ -> false;
+            case Constraint.Unique _,
+                    Constraint.Check _,
+                    Constraint.Index _,
+                    Constraint.OnLabel _ ->
+                    false;
         };
     }
 

@@ -1,4 +1,4 @@
-package dev.hedgerow.schema.language;
+package dev.hedgerow.schema.migration;
 
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;

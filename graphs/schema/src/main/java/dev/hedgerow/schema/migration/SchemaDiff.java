@@ -1,4 +1,4 @@
-package dev.hedgerow.schema.language;
+package dev.hedgerow.schema.migration;
 
 import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Cardinality;
@@ -9,8 +9,10 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaPlan;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.language.PartNumbers;
+import dev.hedgerow.schema.language.Printer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,12 +51,12 @@ public final class SchemaDiff {
     }
 
     /** See {@link dev.hedgerow.schema.Schemas#evolve}. */
-    public static SchemaPlan plan(
+    public static Schemas.Plan plan(
             Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
         var diff = new SchemaDiff(current, requested, new Lineage(versions, ancestors), false);
         diff.findSteps();
         return diff.steps.isEmpty() && diff.rekeyed.isEmpty()
-                ? new SchemaPlan(current, List.of())
+                ? new Schemas.Plan(current, List.of())
                 : diff.plan();
     }
 
@@ -74,7 +76,7 @@ public final class SchemaDiff {
     }
 
     /** A type with another key gets a new number, as do the edge types whose keys contain it. */
-    private SchemaPlan plan() {
+    private Schemas.Plan plan() {
         nodes.replaceAll((_, type) ->
                 rekeyed.contains(type.number())
                         ? renumbered(type, PartNumbers.with(type, nextNumber++, copied(type)))
@@ -93,7 +95,7 @@ public final class SchemaDiff {
             return moves ? renumbered(type, linked) : linked;
         });
         int version = lineage.versions().stream().mapToInt(Schema::version).max().orElseThrow() + 1;
-        return new SchemaPlan(
+        return new Schemas.Plan(
                 new Schema(
                         version,
                         nextNumber,

@@ -1,0 +1,49 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.build.TableBuilder;
+import dev.hedgerow.columns.build.TableMigration;
+import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.columns.open.OpenEditor;
+import dev.hedgerow.columns.open.OpenGraph;
+import dev.hedgerow.columns.open.OpenTables;
+import dev.hedgerow.columns.open.WritableOpenGraph;
+import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.Tables;
+import dev.hedgerow.columns.table.WritableTables;
+import dev.hedgerow.columns.write.WritableGraph;
+import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.Schema;
+
+/** Chooses between the tables of typed and of open graphs. */
+final class Layouts {
+    private Layouts() {}
+
+    /** Reads a view into tables whose chunks are where the target puts them. */
+    static Tables build(GraphView view, ChunkTarget chunks) {
+        return view.schema().isOpen()
+                ? OpenEditor.read(view, chunks)
+                : TableBuilder.build(view, chunks);
+    }
+
+    /** The same entities with another version of their schema. */
+    static Tables migrated(Tables tables, Schema schema) {
+        return tables instanceof OpenTables open
+                ? open.migrated(schema)
+                : TableMigration.apply((GraphTables) tables, schema);
+    }
+
+    static GraphData readable(Tables tables) {
+        return tables instanceof OpenTables open
+                ? new OpenGraph(open)
+                : new TablesGraph((GraphTables) tables);
+    }
+
+    static WritableTables writable(Tables tables, Ids ids) {
+        return tables instanceof OpenTables open
+                ? new WritableOpenGraph(open, ids)
+                : new WritableGraph((GraphTables) tables, ids);
+    }
+}

@@ -1,0 +1,287 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.ChunkFormat;
+import dev.hedgerow.columns.chunk.Dictionary;
+import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.chunk.Hashes;
+import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.ColumnType;
+import dev.hedgerow.columns.table.KeyIndex;
+import dev.hedgerow.columns.table.TablesDirectory;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * All nodes or all relationships of an open graph. A deleted row keeps its number and its values.
+ * Immutable.
+ *
+ * @param identities for each row with one, the parts of its identity with null characters between
+ *     them
+ * @param index finds rows by the lower 32 bits of their {@link #numericId}
+ */
+record OpenTable(
+        Layout layout, Fixed fixed, Column identities, PropertyColumns properties, KeyIndex index) {
+    /** Numeric ids below this are hashes. */
+    private static final long HASHES = 1L << 52;
+
+    /**
+     * Which label sets the table has, and where new rows go.
+     *
+     * @param counts the number of rows for each code of a label set; not modified
+     * @param chunks by cluster, the numbers of its chunks in order. Only the last can have room.
+     */
+    record Layout(LabelSets labels, int[] counts, Map<String, int[]> chunks) {}
+
+    /**
+     * What every row has.
+     *
+     * @param codes of its label set; the complement for a deleted row
+     * @param present for each chunk, the distinct codes of its rows, sorted
+     * @param sources none for nodes
+     */
+    record Fixed(
+            RowIntegers codes,
+            Paged<int[]> present,
+            RowIntegers ids,
+            RowIntegers sources,
+            RowIntegers targets) {
+        private List<Paged<int[]>> all() {
+            return List.of(
+                    codes.chunks(), present, ids.chunks(), sources.chunks(), targets.chunks());
+        }
+
+        private static Fixed of(List<Paged<int[]>> all) {
+            return new Fixed(
+                    new RowIntegers(1, all.get(0)),
+                    all.get(1),
+                    new RowIntegers(4, all.get(2)),
+                    new RowIntegers(1, all.get(3)),
+                    new RowIntegers(1, all.get(4)));
+        }
+
+        private Fixed map(UnaryOperator<Paged<int[]>> change) {
+            return of(all().stream().map(change).toList());
+        }
+    }
+
+    static OpenTable empty() {
+        return new OpenTable(
+                new Layout(new LabelSets(new Dictionary()), new int[0], Map.of()),
+                new Fixed(
+                        RowIntegers.empty(1),
+                        Paged.empty(),
+                        RowIntegers.empty(4),
+                        RowIntegers.empty(1),
+                        RowIntegers.empty(1)),
+                Column.sparse(),
+                PropertyColumns.empty(),
+                KeyIndex.of(new int[0], 0));
+    }
+
+    int chunks() {
+        return fixed.present().size();
+    }
+
+    /** The distinct codes in a chunk, sorted. Those of deleted rows are negative. */
+    int[] present(int chunk) {
+        return Objects.requireNonNull(fixed.present().get(chunk));
+    }
+
+    long count() {
+        return Arrays.stream(layout.counts()).asLongStream().sum();
+    }
+
+    /** Whether the number was ever given to a row. */
+    boolean isAssigned(long row) {
+        return row >= 0
+                && row >> Chunk.SHIFT < chunks()
+                && (row & Chunk.MASK) < fixed.codes().chunk((int) row >>> Chunk.SHIFT).length;
+    }
+
+    boolean exists(long row) {
+        return isAssigned(row) && code((int) row) >= 0;
+    }
+
+    /** The code of a row's label set; negative if it was deleted. */
+    int code(int row) {
+        return fixed.codes().get(row, 0);
+    }
+
+    Set<String> labels(int row) {
+        int code = code(row);
+        return layout.labels().labels(code < 0 ? ~code : code);
+    }
+
+    UUID id(int row) {
+        int[] words = fixed.ids().chunk(row >>> Chunk.SHIFT);
+        int at = 4 * (row & Chunk.MASK);
+        return new UUID(
+                ((long) words[at] << 32) | Integer.toUnsignedLong(words[at + 1]),
+                ((long) words[at + 2] << 32) | Integer.toUnsignedLong(words[at + 3]));
+    }
+
+    int source(int row) {
+        return fixed.sources().get(row, 0);
+    }
+
+    int target(int row) {
+        return fixed.targets().get(row, 0);
+    }
+
+    OpenEntity entity(int row) {
+        boolean isNode = fixed.sources().chunks().size() == 0;
+        List<String> identity =
+                identities.get(row) instanceof String parts
+                        ? List.of(parts.split("\0", -1))
+                        : List.of();
+        return new OpenEntity(
+                id(row),
+                List.copyOf(labels(row)),
+                identity,
+                properties.of(row),
+                isNode ? -1 : source(row),
+                isNode ? -1 : target(row),
+                code(row) < 0);
+    }
+
+    static long hash(UUID id) {
+        return Hashes.wide(id.getMostSignificantBits() ^ id.getLeastSignificantBits())
+                & (HASHES - 1);
+    }
+
+    /** The existing rows whose ids can have this hash. */
+    IntStream candidates(long hash) {
+        return Arrays.stream(index.candidates((int) hash))
+                .mapToInt(entry -> KeyIndex.row(entry, (int) hash))
+                .filter(row -> row >= 0);
+    }
+
+    /** The first existing row with an id that meets a condition, or -1. */
+    int find(UUID id, IntPredicate condition) {
+        int hash = (int) hash(id);
+        for (long entry : index.candidates(hash)) {
+            int row = KeyIndex.row(entry, hash);
+            if (row >= 0 && id(row).equals(id) && condition.test(row)) {
+                return row;
+            }
+        }
+        return -1;
+    }
+
+    int find(UUID id) {
+        return find(id, _ -> true);
+    }
+
+    /**
+     * The value of {@code id()}: a hash of the id. Of rows with one hash, all but that with the
+     * least id use their number instead.
+     */
+    long numericId(UUID id, int row) {
+        long hash = hash(id);
+        boolean yields =
+                candidates(hash)
+                        .anyMatch(other ->
+                                other != row
+                                        && hash(id(other)) == hash
+                                        && (id(other).equals(id)
+                                                ? other < row
+                                                : id(other).compareTo(id) < 0));
+        return yields ? HASHES | row : hash;
+    }
+
+    /** The row with a {@link #numericId}, and perhaps others. */
+    IntStream numbered(long id) {
+        return id < HASHES
+                ? candidates(id)
+                : exists(id - HASHES) ? IntStream.of((int) (id - HASHES)) : IntStream.empty();
+    }
+
+    OpenTable withColumns(Set<String> names) {
+        return new OpenTable(layout, fixed, identities, properties.withColumns(names), index);
+    }
+
+    OpenTable in(ChunkFile file) {
+        return new OpenTable(
+                layout,
+                fixed.map(each -> each.in(file, ChunkFormat.INTEGERS)),
+                identities.in(file),
+                properties.map(each -> each.in(file)),
+                index);
+    }
+
+    OpenTable inMemory() {
+        return new OpenTable(
+                layout,
+                fixed.map(Paged::inMemory),
+                identities.inMemory(),
+                properties.map(Column::inMemory),
+                index);
+    }
+
+    void measure(Footprint.Visitor visitor) {
+        // a label set is also in memory as an object
+        visitor.visit(layout.labels(), labels -> 4 * labels.dictionary().bytes());
+        visitor.visit(layout.counts(), Footprint.INTEGERS);
+        fixed.all().forEach(each -> each.measure(visitor, Footprint.INTEGERS));
+        identities.measure(visitor);
+        properties.columns().values().forEach(column -> column.measure(visitor));
+        properties.rest().measure(visitor);
+        index.measure(visitor);
+    }
+
+    void write(ByteArrayOutputStream out) {
+        TablesDirectory.section(out, layout.labels().dictionary().write());
+        TablesDirectory.section(out, ChunkFormat.INTEGERS.write(layout.counts()));
+        TablesDirectory.names(out, layout.chunks().keySet());
+        layout.chunks()
+                .values()
+                .forEach(numbers ->
+                        TablesDirectory.section(out, ChunkFormat.INTEGERS.write(numbers)));
+        fixed.all().forEach(each -> TablesDirectory.section(out, each.places()));
+        TablesDirectory.column(out, identities);
+        TablesDirectory.names(out, properties.columns().keySet());
+        properties.columns().values().forEach(column -> TablesDirectory.column(out, column));
+        TablesDirectory.column(out, properties.rest());
+        TablesDirectory.section(out, index.write());
+    }
+
+    static OpenTable read(ByteBuffer in, ChunkFile file) {
+        var labels = new LabelSets(Dictionary.read(TablesDirectory.section(in)));
+        int[] counts = ChunkFormat.INTEGERS.read(TablesDirectory.section(in));
+        var chunks = new LinkedHashMap<String, int[]>();
+        TablesDirectory.names(in)
+                .forEach(name ->
+                        chunks.put(name, ChunkFormat.INTEGERS.read(TablesDirectory.section(in))));
+        Fixed fixed =
+                empty().fixed()
+                        .map(_ ->
+                                Paged.at(TablesDirectory.section(in), file, ChunkFormat.INTEGERS));
+        Column identities = TablesDirectory.column(in, ColumnType.ANY, file);
+        var columns = new TreeMap<String, Column>();
+        TablesDirectory.names(in)
+                .forEach(name ->
+                        columns.put(name, TablesDirectory.column(in, ColumnType.ANY, file)));
+        var properties =
+                new PropertyColumns(columns, TablesDirectory.column(in, ColumnType.ANY, file));
+        return new OpenTable(
+                new Layout(labels, counts, chunks),
+                fixed,
+                identities,
+                properties,
+                KeyIndex.read(TablesDirectory.section(in)));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.columns.table.KeyIndex;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buffers the changes of a table. A new entity has its row at once. Used by one thread, and not
+ * after {@link #build}.
+ */
+final class OpenTableEditor {
+    /** The cluster of the rows that have no own one. No label is empty. */
+    static final String SHARED = "";
+
+    private final OpenTable old;
+    private final boolean hasEnds;
+    private final NavigableMap<Integer, OpenEntity> changed = new TreeMap<>();
+    private final Map<UUID, Integer> added = new HashMap<>();
+    private final Map<String, int[]> chunks;
+    private final Map<String, Integer> nextRows = new HashMap<>();
+    private int[] counts;
+    private int nextChunk;
+
+    OpenTableEditor(OpenTable old, boolean hasEnds) {
+        this.old = old;
+        this.hasEnds = hasEnds;
+        chunks = new LinkedHashMap<>(old.layout().chunks());
+        counts = old.layout().counts().clone();
+        nextChunk = old.chunks();
+    }
+
+    /** The table without the changes. */
+    OpenTable old() {
+        return old;
+    }
+
+    /** The changed entities by row. */
+    NavigableMap<Integer, OpenEntity> changed() {
+        return changed;
+    }
+
+    /** The state of a row, also if it has not changed. */
+    OpenEntity entity(int row) {
+        OpenEntity known = changed.get(row);
+        return known == null ? old.entity(row) : known;
+    }
+
+    UUID id(int row) {
+        OpenEntity known = changed.get(row);
+        return known == null ? old.id(row) : known.knownId();
+    }
+
+    boolean exists(int row) {
+        OpenEntity known = changed.get(row);
+        return known == null ? old.exists(row) : !known.isDeleted();
+    }
+
+    /** The row of an entity that exists, or -1. */
+    int find(UUID id) {
+        Integer row = added.get(id);
+        return row != null && exists(row) ? row : old.find(id, this::exists);
+    }
+
+    /** The number of entities with exactly these labels. */
+    int count(List<String> labels) {
+        int code = old.layout().labels().code(labels);
+        return code < counts.length ? counts[code] : 0;
+    }
+
+    Set<String> clusters() {
+        return chunks.keySet();
+    }
+
+    /** Adds an entity to the last chunk of a cluster, and returns its row. */
+    int add(OpenEntity entity, String cluster) {
+        int[] own = chunks.getOrDefault(cluster, new int[0]);
+        int row =
+                nextRows.computeIfAbsent(
+                        cluster,
+                        _ ->
+                                own.length == 0
+                                        ? 0
+                                        : (own[own.length - 1] << Chunk.SHIFT)
+                                                + old.fixed()
+                                                        .codes()
+                                                        .chunk(own[own.length - 1])
+                                                        .length);
+        if ((row & Chunk.MASK) == 0) {
+            int[] longer = Arrays.copyOf(own, own.length + 1);
+            longer[own.length] = nextChunk;
+            chunks.put(cluster, longer);
+            row = Math.multiplyExact(nextChunk++, Chunk.ROWS);
+        }
+        nextRows.put(cluster, row + 1);
+        set(row, entity);
+        return row;
+    }
+
+    void set(int row, OpenEntity entity) {
+        OpenEntity before = changed.put(row, entity);
+        if (before != null ? !before.isDeleted() : old.exists(row)) {
+            counts[before != null ? old.layout().labels().code(before.labels()) : old.code(row)]--;
+        }
+        int code = old.layout().labels().code(entity.labels());
+        if (code >= counts.length) {
+            counts = Arrays.copyOf(counts, Math.max(code + 1, counts.length + counts.length / 2));
+        }
+        counts[code] += entity.isDeleted() ? 0 : 1;
+        if (entity.id() != null && !entity.isDeleted() && !old.isAssigned(row)) {
+            added.put(entity.id(), row);
+        }
+    }
+
+    /** The table with the changes. All entities must have ids. */
+    OpenTable build(Runnable check) {
+        if (changed.isEmpty()) {
+            return old;
+        }
+        var properties = new PropertyColumns.Editor(old.properties());
+        var identities = new TreeMap<Integer, @Nullable Object>();
+        KeyIndex.Editor index = old.index().edit();
+        changed.forEach((row, entity) -> {
+            if ((row & Chunk.MASK) == 0) {
+                check.run();
+            }
+            properties.set(row, !old.isAssigned(row), entity.properties());
+            String identity =
+                    entity.identity().isEmpty() ? null : String.join("\0", entity.identity());
+            if (!Objects.equals(identity, old.identities().get(row))) {
+                identities.put(row, identity);
+            }
+            if (entity.isDeleted() && old.exists(row)) {
+                index.remove((int) OpenTable.hash(entity.knownId()), row);
+            } else if (!entity.isDeleted() && !old.exists(row)) {
+                index.add((int) OpenTable.hash(entity.knownId()), row);
+            }
+        });
+        return new OpenTable(
+                new OpenTable.Layout(old.layout().labels(), counts, chunks),
+                fixed(),
+                identities.isEmpty() ? old.identities() : old.identities().with(identities, check),
+                properties.build(check),
+                index.build());
+    }
+
+    private OpenTable.Fixed fixed() {
+        var codes = new TreeMap<Integer, int[]>();
+        var ids = new TreeMap<Integer, int[]>();
+        var sources = new TreeMap<Integer, int[]>();
+        var targets = new TreeMap<Integer, int[]>();
+        changed.forEach((row, entity) -> {
+            int code = old.layout().labels().code(entity.labels()) ^ (entity.isDeleted() ? -1 : 0);
+            boolean isNew = !old.isAssigned(row);
+            if (isNew || code != old.code(row)) {
+                codes.put(row, new int[] {code});
+            }
+            if (isNew) {
+                long high = entity.knownId().getMostSignificantBits();
+                long low = entity.knownId().getLeastSignificantBits();
+                ids.put(
+                        row,
+                        new int[] {(int) (high >> 32), (int) high, (int) (low >> 32), (int) low});
+            }
+            if (isNew && hasEnds) {
+                sources.put(row, new int[] {entity.source()});
+                targets.put(row, new int[] {entity.target()});
+            }
+        });
+        OpenTable.Fixed before = old.fixed();
+        RowIntegers allCodes = before.codes().with(codes);
+        Paged.Editor<int[]> present = before.present().edit();
+        codes.keySet().stream()
+                .map(row -> row >>> Chunk.SHIFT)
+                .distinct()
+                .forEach(chunk -> present.set(chunk, distinct(allCodes.chunk(chunk))));
+        return new OpenTable.Fixed(
+                allCodes,
+                codes.isEmpty() ? before.present() : present.build(),
+                before.ids().with(ids),
+                before.sources().with(sources),
+                before.targets().with(targets));
+    }
+
+    private static int[] distinct(int[] codes) {
+        var all = new TreeSet<Integer>();
+        for (int i = 0; i < codes.length; i++) {
+            if (i == 0 || codes[i] != codes[i - 1]) {
+                all.add(codes[i]);
+            }
+        }
+        return all.stream().mapToInt(Integer::intValue).toArray();
+    }
+}

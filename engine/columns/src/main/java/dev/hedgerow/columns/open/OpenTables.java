@@ -1,0 +1,177 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.table.Adjacency;
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.Tables;
+import dev.hedgerow.columns.table.TablesDirectory;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All tables of one version of an open graph. */
+public final class OpenTables implements Tables {
+    private static final int VERSION_BYTES = 1_024;
+    private static final int COLUMN_BYTES = 48;
+
+    private final Schema schema;
+    private final OpenTable nodes;
+    private final OpenTable relationships;
+    private final OpenTable retired;
+    private final Map<String, Links> links;
+
+    /**
+     * @param links by the cluster of their relationships
+     */
+    OpenTables(
+            Schema schema,
+            OpenTable nodes,
+            OpenTable relationships,
+            OpenTable retired,
+            Map<String, Links> links) {
+        this.schema = schema;
+        this.nodes = nodes;
+        this.relationships = relationships;
+        this.retired = retired;
+        this.links = links;
+    }
+
+    /** A graph without entities. */
+    public static OpenTables empty(Schema schema) {
+        return new OpenTables(
+                        schema, OpenTable.empty(), OpenTable.empty(), OpenTable.empty(), Map.of())
+                .migrated(schema);
+    }
+
+    /** The same entities with another version of the schema. */
+    public OpenTables migrated(Schema other) {
+        return new OpenTables(
+                other,
+                nodes.withColumns(indexed(other, true)),
+                relationships.withColumns(indexed(other, false)),
+                retired,
+                links);
+    }
+
+    /** The properties that have an index for some label or type. One index serves all of these. */
+    static Set<String> indexed(Schema schema, boolean ofNodes) {
+        return schema.labelRules().stream()
+                .filter(rule -> rule.isOfNodes() == ofNodes && rule.kind().hasIndex())
+                .flatMap(rule -> rule.properties().stream())
+                .collect(Collectors.toSet());
+    }
+
+    OpenTable table(boolean ofNodes) {
+        return ofNodes ? nodes : relationships;
+    }
+
+    OpenTable nodes() {
+        return nodes;
+    }
+
+    OpenTable relationships() {
+        return relationships;
+    }
+
+    OpenTable retired() {
+        return retired;
+    }
+
+    Map<String, Links> links() {
+        return links;
+    }
+
+    @Override
+    public Schema schema() {
+        return schema;
+    }
+
+    @Override
+    public long count() {
+        return nodes.count() + relationships.count();
+    }
+
+    @Override
+    public boolean contains(EntityKey.NodeKey node) {
+        return (node.type().equals(OpenRow.NODE) ? nodes : retired)
+                        .find((UUID) node.key().getFirst())
+                >= 0;
+    }
+
+    @Override
+    public OpenTables with(List<Change> changes, Runnable check) {
+        var editor = new OpenEditor(this);
+        editor.apply(changes, check);
+        return editor.build(check);
+    }
+
+    @Override
+    public OpenTables in(ChunkFile file) {
+        return map(table -> table.in(file), lists -> lists.in(file));
+    }
+
+    @Override
+    public OpenTables inMemory() {
+        return map(OpenTable::inMemory, Adjacency::inMemory);
+    }
+
+    private OpenTables map(UnaryOperator<OpenTable> tables, UnaryOperator<Adjacency> lists) {
+        var all = new LinkedHashMap<>(links);
+        all.replaceAll((_, each) -> each.map(lists));
+        return new OpenTables(
+                schema,
+                tables.apply(nodes),
+                tables.apply(relationships),
+                tables.apply(retired),
+                all);
+    }
+
+    @Override
+    public void write(ByteArrayOutputStream directory) {
+        List.of(nodes, relationships, retired).forEach(table -> table.write(directory));
+        TablesDirectory.names(directory, links.keySet());
+        links.values().forEach(each -> each.write(directory));
+    }
+
+    /** The tables of a file, from the result of {@link #write}. */
+    public static OpenTables read(Schema schema, ByteBuffer in, ChunkFile file) {
+        OpenTable nodes = OpenTable.read(in, file);
+        OpenTable relationships = OpenTable.read(in, file);
+        OpenTable retired = OpenTable.read(in, file);
+        var links = new LinkedHashMap<String, Links>();
+        TablesDirectory.names(in).forEach(cluster -> links.put(cluster, Links.read(in, file)));
+        return new OpenTables(schema, nodes, relationships, retired, links);
+    }
+
+    private Stream<Column> columns() {
+        return Stream.of(nodes, relationships)
+                .flatMap(table -> table.properties().columns().values().stream());
+    }
+
+    @Override
+    public void measure(Footprint.Visitor visitor) {
+        visitor.visit(this, _ -> VERSION_BYTES + COLUMN_BYTES * columns().count());
+        List.of(nodes, relationships, retired).forEach(table -> table.measure(visitor));
+        for (Links each : links.values()) {
+            each.outgoing().measure(visitor);
+            each.incoming().measure(visitor);
+        }
+    }
+
+    @Override
+    public int builtIndexes() {
+        return (int) columns().filter(column -> column.index().built() != null).count();
+    }
+}

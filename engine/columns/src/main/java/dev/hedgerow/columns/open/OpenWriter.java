@@ -1,0 +1,292 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.table.OpenValueMapper;
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the names and values that a statement writes to an open graph, and gives new entities
+ * their ids; see {@link OpenRow}.
+ */
+final class OpenWriter implements GraphWriter {
+    private final WritableOpenGraph graph;
+    private final Schema schema;
+    private final Ids ids;
+    private final WrittenEntities written = new WrittenEntities();
+    private OpenRow.@Nullable DerivedIds derived;
+    private Runnable check = () -> {};
+
+    OpenWriter(WritableOpenGraph graph, Schema schema, Ids ids) {
+        this.graph = graph;
+        this.schema = schema;
+        this.ids = ids;
+    }
+
+    WrittenEntities written() {
+        return written;
+    }
+
+    @Override
+    public void begin(Runnable checkDeadline) {
+        check = checkDeadline;
+    }
+
+    void check() {
+        check.run();
+    }
+
+    @Override
+    public Object asStored(Object value) {
+        try {
+            return OpenValueMapper.visible(OpenValueMapper.typed(value));
+        } catch (IllegalArgumentException _) {
+            // no property has such a value, and the creation says why
+            return value;
+        }
+    }
+
+    /**
+     * @param before its values are valid already
+     */
+    private static Map<String, Object> stored(
+            Map<String, Object> properties, Map<String, Object> before) {
+        var stored = new TreeMap<String, Object>();
+        properties.forEach((name, value) -> {
+            try {
+                stored.put(
+                        name,
+                        value.equals(before.get(name))
+                                ? Objects.requireNonNull(before.get(name))
+                                : OpenValueMapper.visible(OpenValueMapper.typed(value)));
+            } catch (IllegalArgumentException e) {
+                throw CypherError.INVALID_PROPERTY_TYPE.of(
+                        "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
+            }
+        });
+        return stored;
+    }
+
+    private static OpenEntity checked(OpenEntity entity) {
+        OpenRow.problemOfNames(entity.labels(), entity.properties().keySet())
+                .ifPresent(problem -> {
+                    throw CypherError.INVALID_ARGUMENT_VALUE.of(
+                            "This cannot be stored: %s.".formatted(problem));
+                });
+        return entity;
+    }
+
+    private int add(
+            boolean isNode,
+            List<String> labels,
+            long source,
+            long target,
+            Map<String, Object> properties) {
+        var entity =
+                checked(
+                        new OpenEntity(
+                                null,
+                                labels,
+                                List.of(),
+                                stored(properties, Map.of()),
+                                (int) source,
+                                (int) target,
+                                false));
+        int row = graph.pending().add(isNode, entity);
+        written.put(isNode, row, entity);
+        return row;
+    }
+
+    private void put(boolean isNode, long number, OpenEntity entity) {
+        graph.pending().set(isNode, (int) number, entity);
+        written.put(isNode, (int) number, entity);
+    }
+
+    private OpenTableEditor table(boolean ofNodes) {
+        return graph.pending().editor().table(ofNodes);
+    }
+
+    @Override
+    public long createNode(Set<String> labels, Map<String, Object> properties) {
+        return add(true, List.copyOf(labels), -1, -1, properties);
+    }
+
+    @Override
+    public long createRelationship(
+            String type, long source, long target, Map<String, Object> properties) {
+        for (long end : new long[] {source, target}) {
+            if (!table(true).exists((int) end)) {
+                var _ = graph.read(true, end);
+            }
+        }
+        return add(false, List.of(type), source, target, properties);
+    }
+
+    @Override
+    public long mergeNode(Set<String> labels, Map<String, Object> properties) {
+        long node = createNode(labels, properties);
+        var _ = identify(true, node, true);
+        return node;
+    }
+
+    @Override
+    public long mergeRelationship(
+            String type, long source, long target, Map<String, Object> properties) {
+        long relationship = createRelationship(type, source, target, properties);
+        var _ = identify(false, relationship, true);
+        return relationship;
+    }
+
+    /** The id of an entity, which a new one gets now. */
+    UUID id(boolean isNode, long number) {
+        OpenEntity changed = graph.changed(isNode, number);
+        return changed != null && changed.id() == null
+                ? identify(isNode, number, false)
+                : table(isNode).id((int) number);
+    }
+
+    /** Gives all new entities ids. */
+    void assignIds() {
+        for (boolean isNode : List.of(true, false)) {
+            for (int row : List.copyOf(table(isNode).changed().keySet())) {
+                if ((row & Chunk.MASK) == 0) {
+                    check();
+                }
+                var _ = id(isNode, row);
+            }
+        }
+    }
+
+    /**
+     * @param isMerged whether the entity is a pattern of {@code MERGE}, with nothing set yet
+     */
+    private UUID identify(boolean isNode, long number, boolean isMerged) {
+        OpenEntity entity = table(isNode).entity((int) number);
+        List<String> identity =
+                OpenRow.identity(
+                        isNode ? schema.nodes().getFirst() : schema.edges().getFirst(),
+                        entity.labels(),
+                        entity.properties());
+        List<UUID> ends = List.of();
+        if (identity.isEmpty() && isMerged) {
+            identity = OpenRow.identity(entity.labels(), entity.properties().keySet());
+            ends = isNode ? ends : List.of(id(true, entity.source()), id(true, entity.target()));
+        }
+        UUID id =
+                identity.isEmpty() || entity.isDeleted()
+                        ? null
+                        : free(isNode, entity.identified(null, identity).row(), ends);
+        OpenEntity identified =
+                id == null
+                        ? entity.identified(ids.uuid(), List.of())
+                        : entity.identified(id, identity);
+        table(isNode).set((int) number, identified);
+        written.put(isNode, (int) number, identified);
+        return identified.knownId();
+    }
+
+    private @Nullable UUID free(boolean isNode, OpenRow row, List<UUID> ends) {
+        OpenRow.DerivedIds all = derived == null ? new OpenRow.DerivedIds(schema) : derived;
+        derived = all;
+        for (int attempt = 0; attempt < OpenRow.DerivedIds.ATTEMPTS; attempt++) {
+            UUID id = all.of(row, ends, attempt);
+            if (table(isNode).find(id) < 0 && !graph.pending().editor().isRetired(id)) {
+                return id;
+            }
+        }
+        return null;
+    }
+
+    private void change(boolean isNode, long number, UnaryOperator<OpenEntity> change) {
+        var _ = graph.read(isNode, number);
+        OpenEntity before = table(isNode).entity((int) number);
+        OpenEntity after = checked(change.apply(before));
+        if (changesIdentity(before, after)
+                && !graph.pending().editor().isRetired(before.knownId())) {
+            graph.pending().editor().setRetired(before.knownId(), true);
+            written.retire(before.knownId());
+        }
+        put(isNode, number, after);
+    }
+
+    private static boolean changesIdentity(OpenEntity before, OpenEntity after) {
+        // most changes leave these values alone, and need no canonical text
+        boolean canDiffer =
+                !before.labels().equals(after.labels())
+                        || before.identity().stream()
+                                .map(part -> part.substring(1))
+                                .anyMatch(name ->
+                                        !Objects.equals(
+                                                before.properties().get(name),
+                                                after.properties().get(name)));
+        return canDiffer && before.row().losesIdentityTo(after.row());
+    }
+
+    @Override
+    public void setNodeProperties(long node, Map<String, Object> properties) {
+        change(true, node, old -> old.with(old.labels(), stored(properties, old.properties())));
+    }
+
+    @Override
+    public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
+        change(
+                false,
+                relationship,
+                old -> old.with(old.labels(), stored(properties, old.properties())));
+    }
+
+    @Override
+    public void addLabels(long node, Set<String> labels) {
+        change(
+                true,
+                node,
+                old ->
+                        old.with(
+                                Stream.concat(old.labels().stream(), labels.stream())
+                                        .distinct()
+                                        .toList(),
+                                old.properties()));
+    }
+
+    @Override
+    public void removeLabels(long node, Set<String> labels) {
+        change(
+                true,
+                node,
+                old ->
+                        old.with(
+                                old.labels().stream()
+                                        .filter(label -> !labels.contains(label))
+                                        .toList(),
+                                old.properties()));
+    }
+
+    @Override
+    public void deleteNode(long node) {
+        delete(true, node);
+    }
+
+    @Override
+    public void deleteRelationship(long relationship) {
+        delete(false, relationship);
+    }
+
+    private void delete(boolean isNode, long number) {
+        if (table(isNode).exists((int) number)) {
+            graph.log().add(isNode, (int) number);
+            put(isNode, number, table(isNode).entity((int) number).deleted());
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.table.Column;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties of all rows of a table. Immutable.
+ *
+ * @param columns by name. A name that has one is never read from {@code rest}.
+ * @param rest for each row, a map of its other properties
+ */
+record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
+    /** Further names get a column only for an index. */
+    static final int COLUMNS_MAX = 128;
+
+    static PropertyColumns empty() {
+        return new PropertyColumns(new TreeMap<>(), Column.sparse());
+    }
+
+    @Nullable Object get(int row, String name) {
+        Column column = columns.get(name);
+        if (column != null) {
+            return column.get(row);
+        }
+        return rest.get(row) instanceof Map<?, ?> others ? others.get(name) : null;
+    }
+
+    /** All properties of a row, sorted by name. */
+    Map<String, Object> of(int row) {
+        var properties = new LinkedHashMap<String, Object>();
+        columns.forEach((name, column) -> {
+            Object value = column.get(row);
+            if (value != null) {
+                properties.put(name, value);
+            }
+        });
+        if (!(rest.get(row) instanceof Map<?, ?> others)) {
+            return properties;
+        }
+        var all = new TreeMap<>(properties);
+        others.forEach((name, value) -> {
+            if (!columns.containsKey((String) name)) {
+                all.put((String) name, value);
+            }
+        });
+        return all;
+    }
+
+    /** The same properties, with a column for each of these names. */
+    PropertyColumns withColumns(Set<String> names) {
+        var all = new TreeMap<>(columns);
+        for (String name : names) {
+            if (!all.containsKey(name)) {
+                var values = new TreeMap<Integer, @Nullable Object>();
+                for (int row = 0, end = rest.rows(); row < end; row++) {
+                    Object value = get(row, name);
+                    if (value != null) {
+                        values.put(row, value);
+                    }
+                }
+                all.put(name, Column.sparse().with(values, () -> {}));
+            }
+        }
+        return new PropertyColumns(all, rest);
+    }
+
+    PropertyColumns map(UnaryOperator<Column> change) {
+        var all = new TreeMap<>(columns);
+        all.replaceAll((_, column) -> change.apply(column));
+        return new PropertyColumns(all, change.apply(rest));
+    }
+
+    /**
+     * Collects the changed values. Unchanged ones are left out, so that their chunks are shared.
+     */
+    static final class Editor {
+        private final PropertyColumns old;
+        private final NavigableMap<String, Column> columns;
+        private final Map<String, TreeMap<Integer, @Nullable Object>> changes =
+                new LinkedHashMap<>();
+        private final TreeMap<Integer, @Nullable Object> rest = new TreeMap<>();
+
+        Editor(PropertyColumns old) {
+            this.old = old;
+            columns = new TreeMap<>(old.columns);
+        }
+
+        void set(int row, boolean isNew, Map<String, Object> properties) {
+            Map<String, Object> before = isNew ? Map.of() : old.of(row);
+            var others = new TreeMap<String, Object>();
+            properties.forEach((name, value) -> {
+                if (!columns.containsKey(name) && columns.size() < COLUMNS_MAX) {
+                    columns.put(name, Column.sparse());
+                }
+                if (!columns.containsKey(name)) {
+                    others.put(name, value);
+                } else if (!value.equals(before.get(name))) {
+                    changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, value);
+                }
+            });
+            for (String name : before.keySet()) {
+                if (!properties.containsKey(name) && columns.containsKey(name)) {
+                    changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, null);
+                }
+            }
+            Object after = others.isEmpty() ? null : others;
+            if (!Objects.equals(after, old.rest.get(row))) {
+                rest.put(row, after);
+            }
+        }
+
+        PropertyColumns build(Runnable check) {
+            changes.forEach((name, values) ->
+                    columns.put(
+                            name, Objects.requireNonNull(columns.get(name)).with(values, check)));
+            return new PropertyColumns(
+                    columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check));
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.table.Tables;
+import dev.hedgerow.columns.table.WritableTables;
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphVocabulary;
+import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Statement.ReadSet;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Ids;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The workspace of a statement on an open graph. Changes are buffered, and applied to the tables
+ * only before a scan.
+ */
+public final class WritableOpenGraph implements WritableTables {
+    private final OpenTables base;
+    private final OpenWriter writer;
+    private final OpenReadLog reads;
+    private OpenGraph data;
+    private PendingEntities pending;
+    private boolean isFinished;
+
+    public WritableOpenGraph(OpenTables base, Ids ids) {
+        this.base = base;
+        reads = new OpenReadLog(base);
+        data = new OpenGraph(base);
+        pending = new PendingEntities(base);
+        writer = new OpenWriter(this, base.schema(), ids);
+    }
+
+    @Override
+    public Tables finish() {
+        Tables tables = apply().tables();
+        isFinished = true;
+        return tables;
+    }
+
+    @Override
+    public List<Change> changes() {
+        return writer.written().changes(base, data.tables());
+    }
+
+    @Override
+    public List<EntityKey> touched() {
+        return writer.written().keys(data.tables());
+    }
+
+    @Override
+    public ReadSet reads(CommitTimestamp at) {
+        return reads.readSet(at);
+    }
+
+    OpenReadLog log() {
+        return reads;
+    }
+
+    /** The graph without the pending changes. */
+    OpenGraph data() {
+        return data;
+    }
+
+    PendingEntities pending() {
+        return pending;
+    }
+
+    /** Ends the statement if it was cancelled or its deadline has passed. */
+    void check() {
+        writer.check();
+    }
+
+    /** Applies the pending changes to the tables. */
+    OpenGraph apply() {
+        if (!pending.editor().isEmpty()) {
+            writer.assignIds();
+            data = new OpenGraph(pending.editor().build(writer::check));
+            pending = new PendingEntities(data.tables());
+        }
+        return data;
+    }
+
+    /** The pending state of an entity; null if the tables have its present one. */
+    @Nullable OpenEntity changed(boolean isNode, long number) {
+        return pending.editor().table(isNode).changed().get((int) number);
+    }
+
+    /**
+     * The same for a reader, who cannot see a deleted entity except in the result of the statement.
+     */
+    @Nullable OpenEntity read(boolean isNode, long number) {
+        reads.add(isNode, (int) number);
+        OpenEntity changed = changed(isNode, number);
+        if (!isFinished
+                && (changed == null
+                        ? data.tables().table(isNode).code((int) number) < 0
+                        : changed.isDeleted())) {
+            throw CypherError.DELETED_ENTITY_ACCESS.of(
+                    "The %s %s was deleted by this query."
+                            .formatted(
+                                    isNode ? "node" : "relationship", writer.id(isNode, number)));
+        }
+        return changed;
+    }
+
+    @Override
+    public GraphVocabulary vocabulary() {
+        return apply().vocabulary();
+    }
+
+    @Override
+    public Optional<GraphWriter> writer() {
+        return Optional.of(writer);
+    }
+
+    @Override
+    public NodeSet nodes(Predicate<Set<String>> labels) {
+        return new WritableEntities.Nodes(this, labels);
+    }
+
+    @Override
+    public RelationshipSet relationships(Predicate<Set<String>> types) {
+        return new WritableEntities.Relationships(this, types);
+    }
+
+    @Override
+    public PropertyReader nodeProperty(String name) {
+        return node -> property(true, node, name);
+    }
+
+    @Override
+    public PropertyReader relationshipProperty(String name) {
+        return relationship -> property(false, relationship, name);
+    }
+
+    private @Nullable Object property(boolean isNode, long number, String name) {
+        OpenEntity changed = read(isNode, number);
+        return changed == null
+                ? data.tables().table(isNode).properties().get((int) number, name)
+                : changed.properties().get(name);
+    }
+
+    @Override
+    public Set<String> labels(long node) {
+        OpenEntity changed = read(true, node);
+        return changed == null ? data.labels(node) : new LinkedHashSet<>(changed.labels());
+    }
+
+    @Override
+    public Map<String, Object> nodeProperties(long node) {
+        OpenEntity changed = read(true, node);
+        return changed == null ? data.nodeProperties(node) : changed.properties();
+    }
+
+    @Override
+    public String type(long relationship) {
+        OpenEntity changed = changed(false, relationship);
+        return changed == null ? data.type(relationship) : changed.labels().getFirst();
+    }
+
+    @Override
+    public long source(long relationship) {
+        OpenEntity changed = changed(false, relationship);
+        return changed == null ? data.source(relationship) : changed.source();
+    }
+
+    @Override
+    public long target(long relationship) {
+        OpenEntity changed = changed(false, relationship);
+        return changed == null ? data.target(relationship) : changed.target();
+    }
+
+    @Override
+    public Map<String, Object> relationshipProperties(long relationship) {
+        OpenEntity changed = read(false, relationship);
+        return changed == null ? data.relationshipProperties(relationship) : changed.properties();
+    }
+
+    @Override
+    public String nodeId(long node) {
+        return writer.id(true, node).toString();
+    }
+
+    @Override
+    public String relationshipId(long relationship) {
+        return writer.id(false, relationship).toString();
+    }
+
+    @Override
+    public long numericNodeId(long node) {
+        return data.tables().nodes().numericId(writer.id(true, node), (int) node);
+    }
+
+    @Override
+    public long numericRelationshipId(long relationship) {
+        return data.tables()
+                .relationships()
+                .numericId(writer.id(false, relationship), (int) relationship);
+    }
+}

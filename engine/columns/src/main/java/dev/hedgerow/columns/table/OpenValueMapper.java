@@ -1,0 +1,78 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.PointValue;
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Vector;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of open graphs between the form of the graph and that of queries. Most are
+ * the same in both.
+ */
+public final class OpenValueMapper {
+    private OpenValueMapper() {}
+
+    /** What queries see of a value, or of all properties. */
+    public static Object visible(Object typed) {
+        return switch (typed) {
+            case OpenValues.Period(long months, long days, long seconds, int nanoseconds) ->
+                    new DurationValue(months, days, seconds, nanoseconds);
+            case OpenValues.Point(int srid, List<Double> coordinates) ->
+                    new PointValue(srid, coordinates);
+            case Vector vector -> new VectorValue(vector.components());
+            case List<?> list
+                    when !list.isEmpty()
+                            && (list.getFirst() instanceof OpenValues.Period
+                                    || list.getFirst() instanceof OpenValues.Point) ->
+                    list.stream().map(OpenValueMapper::visible).toList();
+            default -> typed;
+        };
+    }
+
+    /** What queries see of all properties, sorted by name. */
+    public static Map<String, Object> visible(OpenValues.ByName typed) {
+        var properties = new LinkedHashMap<String, Object>();
+        typed.forEach((name, value) -> properties.put(name, visible(value)));
+        return properties;
+    }
+
+    /**
+     * The value of the graph for one of a query.
+     *
+     * @throws IllegalArgumentException as {@link OpenValues#stored} does
+     */
+    public static Object typed(Object visible) {
+        return OpenValues.stored(
+                visible instanceof List<?> list && !(list instanceof OpenValues.Floats)
+                        ? list.stream()
+                                .<@Nullable Object>map(each -> each == null ? null : single(each))
+                                .toList()
+                        : single(visible));
+    }
+
+    /** The properties of the graph for those that queries see. */
+    public static OpenValues.ByName typed(Map<?, ?> visible) {
+        var properties = new TreeMap<String, Object>();
+        visible.forEach((name, value) -> properties.put((String) name, typed(value)));
+        return new OpenValues.ByName(properties);
+    }
+
+    private static Object single(Object visible) {
+        return switch (visible) {
+            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
+                    new OpenValues.Period(months, days, seconds, nanoseconds);
+            case PointValue(int srid, List<Double> coordinates) ->
+                    new OpenValues.Point(srid, coordinates);
+            case VectorValue vector -> ColumnType.vector(vector);
+            case BigDecimal number -> number.doubleValue();
+            default -> visible;
+        };
+    }
+}

@@ -1,0 +1,49 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.schema.Schema;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+
+/** The contents of one version of a graph, typed or open. Immutable. */
+public interface Tables {
+    Schema schema();
+
+    /** Nodes and relationships that exist. */
+    long count();
+
+    boolean contains(EntityKey.NodeKey node);
+
+    /**
+     * The tables of a later commit. Entities that stay keep their numbers.
+     *
+     * @param changes at most one for each entity, its last one
+     * @param check is called again and again; it can end the work with an exception
+     */
+    Tables with(List<Change> changes, Runnable check);
+
+    /** The same tables with all values in a file. Key indexes stay in memory. */
+    Tables in(ChunkFile file);
+
+    /** The same tables with all values in memory. */
+    Tables inMemory();
+
+    /** Appends the directory of tables that have all their chunks in one file. */
+    void write(ByteArrayOutputStream directory);
+
+    /** Visits everything that stays in memory. */
+    void measure(Footprint.Visitor visitor);
+
+    /** The number of indexes that queries have built. When it grows, so does the memory. */
+    int builtIndexes();
+
+    /** Approximate bytes in memory, including those that other versions share. */
+    default long bytes() {
+        var sum = new Footprint.Sum();
+        measure(sum);
+        return sum.bytes();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.hedgerow.schema;
+
+import dev.hedgerow.kernel.Violation;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * An index, a constraint or a merge policy of an open graph.
+ *
+ * @param name unique in its schema. An empty one is replaced by a hash of the rule, so branches
+ *     agree on it.
+ * @param isOfNodes whether {@code label} is a label, or else a relationship type
+ * @param argument the allowed {@linkplain OpenValues#type types} with {@code " | "} between them,
+ *     or the policy in small letters; else empty
+ */
+public record LabelRule(
+        String name,
+        Kind kind,
+        boolean isOfNodes,
+        String label,
+        List<String> properties,
+        String argument) {
+    private static final int HASH_CHARACTERS = 8;
+
+    public LabelRule {
+        properties = List.copyOf(properties);
+        if (name.isEmpty()) {
+            String hash =
+                    OpenValues.digest(
+                            OpenValues.canonical(
+                                    List.of(kind.name(), isOfNodes, label, properties, argument)));
+            name =
+                    (kind.isIndex() ? "index_" : kind.isConstraint() ? "constraint_" : "merge_")
+                            + hash.substring(0, HASH_CHARACTERS);
+        }
+    }
+
+    /** What a rule does. */
+    public enum Kind {
+        RANGE_INDEX("index"),
+        TEXT_INDEX("text index"),
+        POINT_INDEX("point index"),
+        UNIQUENESS("uniqueness constraint"),
+        /** Uniqueness and existence. */
+        KEY("key constraint"),
+        EXISTENCE("existence constraint"),
+        PROPERTY_TYPE("type constraint"),
+        MERGE_POLICY("merge policy");
+
+        private final String words;
+
+        Kind(String words) {
+            this.words = words;
+        }
+
+        public boolean isIndex() {
+            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX;
+        }
+
+        /** Whether rows can violate it. */
+        public boolean isConstraint() {
+            return !isIndex() && this != MERGE_POLICY;
+        }
+
+        public boolean isUnique() {
+            return this == UNIQUENESS || this == KEY;
+        }
+
+        /** Whether queries can seek by its properties. */
+        public boolean hasIndex() {
+            return isIndex() || isUnique();
+        }
+
+        @Override
+        public String toString() {
+            return words;
+        }
+    }
+
+    /** The same rule with another name; empty for the default. */
+    public LabelRule named(String other) {
+        return new LabelRule(other, kind, isOfNodes, label, properties, argument);
+    }
+
+    /** Whether two rules differ at most in their names. */
+    public boolean isEquivalent(LabelRule other) {
+        return other.named(name).equals(this);
+    }
+
+    /**
+     * The {@linkplain OpenValues#canonical canonical} values of a row; empty if it lacks the label
+     * or one of them.
+     */
+    public Optional<List<String>> values(OpenRow row) {
+        return row.labels().contains(label) && row.properties().keySet().containsAll(properties)
+                ? Optional.of(
+                        properties.stream()
+                                .map(each ->
+                                        OpenValues.canonical(
+                                                Objects.requireNonNull(row.properties().get(each))))
+                                .toList())
+                : Optional.empty();
+    }
+
+    /** What one row violates, without regard to other rows. */
+    public Optional<Violation> violation(OpenRow row, String place) {
+        for (String property : row.labels().contains(label) ? properties : List.<String>of()) {
+            Object value = row.properties().get(property);
+            if (value == null && (kind == Kind.KEY || kind == Kind.EXISTENCE)) {
+                return Optional.of(
+                        new Violation(
+                                place,
+                                "%s has no `%s`, which the %s demands"
+                                        .formatted(row.caption(), property, this),
+                                "set it"));
+            }
+            if (value != null && kind == Kind.PROPERTY_TYPE && !allows(OpenValues.type(value))) {
+                return Optional.of(
+                        new Violation(
+                                place,
+                                "`%s` of %s is %s, against the %s"
+                                        .formatted(
+                                                property,
+                                                row.caption(),
+                                                OpenValues.type(value),
+                                                this),
+                                "convert it"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean allows(String type) {
+        return type.equals("[]")
+                ? argument.contains("[")
+                : List.of(argument.split(" \\| ", -1)).contains(type);
+    }
+
+    /** The rule for messages: {@code uniqueness constraint 'mail' on Person(mail)}. */
+    @Override
+    public String toString() {
+        return "%s%s on %s(%s)%s"
+                .formatted(
+                        kind,
+                        kind == Kind.MERGE_POLICY ? "" : " '" + name + "'",
+                        label,
+                        String.join(", ", properties),
+                        argument.isEmpty() ? "" : ": " + argument);
+    }
+}

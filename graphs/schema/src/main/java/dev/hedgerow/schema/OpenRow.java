@@ -1,0 +1,240 @@
+package dev.hedgerow.schema;
+
+import dev.hedgerow.kernel.Violation;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node or relationship of an open graph. Such a graph is stored as a typed one:
+ *
+ * <pre>
+ * node Node { id: Uuid &#64;key  labels: [String]  identity: [String]?  properties: Map }
+ * node RetiredId { id: Uuid &#64;key }
+ * edge Relationship: Node -> Node { &#64;key(type, id)  id: Uuid  type: String  identity: [String]?  properties: Map }
+ * </pre>
+ *
+ * An entity that {@code MERGE} creates, or that has the values of a uniqueness constraint, gets an
+ * id that is derived from these values. So two branches create the same entity. If the values
+ * change later, the entity keeps its id and the id is retired: it is never derived again, because a
+ * merge would take the new entity for the old one.
+ *
+ * @param labels in the order of their addition; for a relationship, its type
+ * @param identity what the id was derived from: {@code :Label} and {@code .property}, sorted. Empty
+ *     for a random id.
+ */
+public record OpenRow(
+        UUID id, List<String> labels, List<String> identity, OpenValues.ByName properties) {
+    public static final String NODE = "Node";
+    public static final String RELATIONSHIP = "Relationship";
+    public static final String RETIRED = "RetiredId";
+
+    // the numbers of the properties of these types
+    public static final int ID = 1;
+    public static final int LABELS = 2;
+    public static final int IDENTITY = 3;
+    public static final int PROPERTIES = 4;
+
+    public static final int LABELS_MAX = 64;
+
+    private static final int CAPTION_MAX = 3;
+    private static final List<String> NAMING = List.of("name", "title", "id", "uuid");
+
+    public OpenRow {
+        labels = List.copyOf(labels);
+        identity = List.copyOf(identity);
+    }
+
+    /** Whether these are the nodes or the relationships of an open graph. */
+    public static boolean isOpen(EntityType type) {
+        List<Property> all = type.properties();
+        return !all.isEmpty() && all.getLast().type() instanceof ValueType.OpenMap;
+    }
+
+    /** The row with these values by number. */
+    public static OpenRow of(Map<Integer, Object> values) {
+        return new OpenRow(
+                (UUID) Objects.requireNonNull(values.get(ID)),
+                names(values.get(LABELS)),
+                names(values.get(IDENTITY)),
+                (OpenValues.ByName) values.getOrDefault(PROPERTIES, OpenValues.ByName.EMPTY));
+    }
+
+    /** The labels, the type or the identity of a row. */
+    public static List<String> names(@Nullable Object value) {
+        return switch (value) {
+            case String type -> List.of(type);
+            case List<?> list -> list.stream().map(String.class::cast).toList();
+            case null, default -> List.of();
+        };
+    }
+
+    /** The values by number. */
+    public Map<Integer, Object> values(boolean isNode) {
+        Object names = isNode ? labels : labels.getFirst();
+        return identity.isEmpty()
+                ? Map.of(ID, id, LABELS, names, PROPERTIES, properties)
+                : Map.of(ID, id, LABELS, names, IDENTITY, identity, PROPERTIES, properties);
+    }
+
+    /** The identity that consists of these labels and properties. */
+    public static List<String> identity(Collection<String> labels, Collection<String> properties) {
+        return Stream.concat(
+                        labels.stream().map(label -> ":" + label),
+                        properties.stream().map(name -> "." + name))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * The identity from the first uniqueness constraint, by name, whose values an entity has; else
+     * empty.
+     */
+    public static List<String> identity(
+            EntityType type, Collection<String> labels, Map<String, ?> properties) {
+        return type.constraints().stream()
+                .flatMap(each -> each.labelRule().stream())
+                .filter(rule ->
+                        rule.kind().isUnique()
+                                && labels.contains(rule.label())
+                                && properties.keySet().containsAll(rule.properties()))
+                .min(Comparator.comparing(LabelRule::name))
+                .map(rule -> identity(List.of(rule.label()), rule.properties()))
+                .orElse(List.of());
+    }
+
+    /** The present values of the identity, in a canonical text. */
+    private String identityText() {
+        var text = new StringBuilder();
+        for (String part : identity) {
+            String name = part.substring(Math.min(1, part.length()));
+            Object value =
+                    part.startsWith(":") ? (Object) labels.contains(name) : properties.get(name);
+            text.append(OpenValues.canonical(part))
+                    .append(value == null ? "null" : OpenValues.canonical(value))
+                    .append(',');
+        }
+        return text.toString();
+    }
+
+    /** Whether the id must be retired when the row changes to this one. */
+    public boolean losesIdentityTo(OpenRow after) {
+        return !identity.isEmpty() && !identityText().equals(after.identityText());
+    }
+
+    /**
+     * Derives ids with HMAC-SHA-256 (RFC 2104), cut to a UUID of version 8 (RFC 9562). Not
+     * thread-safe.
+     */
+    public static final class DerivedIds {
+        /**
+         * The number of ids that one identity has. When all are taken, an entity gets a random one.
+         */
+        public static final int ATTEMPTS = 4;
+
+        private final Mac mac;
+
+        public DerivedIds(Schema schema) {
+            try {
+                mac = Mac.getInstance("HmacSHA256");
+                mac.init(
+                        new SecretKeySpec(
+                                ("id " + schema.seed()).getBytes(StandardCharsets.UTF_8),
+                                "HmacSHA256"));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        /**
+         * An id for the identity of a row, whose own id is ignored.
+         *
+         * @param ends the ids of the nodes of a relationship, or none
+         * @param attempt from 0
+         */
+        public UUID of(OpenRow row, List<UUID> ends, int attempt) {
+            var hash =
+                    ByteBuffer.wrap(
+                            mac.doFinal(
+                                    (attempt + ends.toString() + row.identityText())
+                                            .getBytes(StandardCharsets.UTF_8)));
+            return new UUID(
+                    (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
+        }
+    }
+
+    /** What the row violates, of the limits and of the rules of its type that need no other row. */
+    public List<Violation> violations(EntityType type, String place) {
+        var violations = new ArrayList<Violation>();
+        problemOfNames(labels, properties.keySet())
+                .ifPresent(problem -> violations.add(new Violation(place, problem)));
+        if (!identity.stream().allMatch(part -> part.startsWith(":") || part.startsWith("."))) {
+            violations.add(
+                    new Violation(
+                            place,
+                            "the identity is " + identity,
+                            "write its parts as :Label and .property"));
+        }
+        type.constraints()
+                .forEach(each ->
+                        each.labelRule()
+                                .flatMap(rule -> rule.violation(this, place))
+                                .ifPresent(violations::add));
+        return violations;
+    }
+
+    /** Why an entity cannot have these names; empty if it can. */
+    public static Optional<String> problemOfNames(
+            Collection<String> labels, Collection<String> properties) {
+        if (labels.size() > LABELS_MAX
+                || (labels.size() > 1 && Set.copyOf(labels).size() < labels.size())) {
+            return Optional.of("a node has at most %d labels, each once".formatted(LABELS_MAX));
+        }
+        return Stream.concat(labels.stream(), properties.stream())
+                .flatMap(name -> OpenValues.problemOfName(name).stream())
+                .findFirst();
+    }
+
+    /**
+     * The row for people: {@code Entity {name: "Ada"}}, from its identity, or else a property that
+     * usually names things.
+     */
+    public String caption() {
+        List<String> shown =
+                identity.stream()
+                        .filter(part -> part.startsWith("."))
+                        .map(part -> part.substring(1))
+                        .filter(properties::containsKey)
+                        .limit(CAPTION_MAX)
+                        .toList();
+        if (shown.isEmpty()) {
+            shown = NAMING.stream().filter(properties::containsKey).limit(1).toList();
+        }
+        String label = labels.isEmpty() ? NODE : labels.getFirst();
+        return shown.isEmpty()
+                ? label + " " + id
+                : label
+                        + shown.stream()
+                                .map(name ->
+                                        name
+                                                + ": "
+                                                + OpenValues.canonical(
+                                                        Objects.requireNonNull(
+                                                                properties.get(name))))
+                                .collect(Collectors.joining(", ", " {", "}"));
+    }
+}

@@ -1,0 +1,260 @@
+package dev.hedgerow.schema;
+
+import dev.hedgerow.files.JsonTree;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZonedDateTime;
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The property values of open graphs. A value is read as it was written. Its Java type is Boolean,
+ * Long, Double (also NaN and infinite), String, LocalDate, LocalTime, OffsetTime, LocalDateTime,
+ * ZonedDateTime, {@link Period}, {@link Point}, {@link Blob} or {@link Vector}, or a List of values
+ * of one of these types except the last two.
+ */
+public final class OpenValues {
+    /** The longest label, relationship type or property name, in bytes of UTF-8. */
+    public static final int NAME_BYTES_MAX = 255;
+
+    /** The names of the types in the schema language. */
+    public static final List<String> TYPES =
+            List.of(
+                    "String",
+                    "Bool",
+                    "I64",
+                    "F64",
+                    "Date",
+                    "LocalTime",
+                    "Time",
+                    "LocalDateTime",
+                    "DateTime",
+                    "Duration",
+                    "Point");
+
+    private static final int SHORT_MAX = 200;
+    private static final int PREFIX = 40;
+
+    private OpenValues() {}
+
+    /** A duration of Cypher. Its parts are not converted into each other. */
+    public record Period(long months, long days, long seconds, int nanoseconds) {}
+
+    /** A point in the coordinate reference system with this id. */
+    public record Point(int srid, List<Double> coordinates) {
+        public Point {
+            coordinates = List.copyOf(coordinates);
+        }
+    }
+
+    /** The properties of an entity, sorted by name. Immutable. */
+    public static final class ByName extends AbstractMap<String, Object> {
+        public static final ByName EMPTY = new ByName(Map.of());
+
+        private final NavigableMap<String, Object> values;
+
+        public ByName(Map<String, ?> values) {
+            this.values = Collections.unmodifiableNavigableMap(new TreeMap<String, Object>(values));
+        }
+
+        @Override
+        public @Nullable Object get(@Nullable Object name) {
+            return name instanceof String ? values.get(name) : null;
+        }
+
+        @Override
+        public boolean containsKey(@Nullable Object name) {
+            return get(name) != null;
+        }
+
+        @Override
+        public Set<Entry<String, Object>> entrySet() {
+            return values.entrySet();
+        }
+    }
+
+    /**
+     * A list of floats in an array, of 32 bits if that is exact: most such lists are embeddings.
+     * Immutable.
+     */
+    public static final class Floats extends AbstractList<Double> implements RandomAccess {
+        private final float[] narrow;
+        private final double[] wide;
+
+        /** Takes over the array. */
+        public Floats(float[] values) {
+            narrow = values;
+            wide = new double[0];
+        }
+
+        /** Takes over the array. */
+        public Floats(double[] values) {
+            boolean fits =
+                    Arrays.stream(values).allMatch(each -> Double.compare((float) each, each) == 0);
+            narrow = new float[fits ? values.length : 0];
+            wide = fits ? new double[0] : values;
+            for (int i = 0; i < narrow.length; i++) {
+                narrow[i] = (float) values[i];
+            }
+        }
+
+        /** The bytes of each element. */
+        public int width() {
+            return wide.length == 0 ? Float.BYTES : Double.BYTES;
+        }
+
+        @Override
+        public Double get(int index) {
+            return wide.length == 0 ? narrow[index] : wide[index];
+        }
+
+        @Override
+        public int size() {
+            return narrow.length + wide.length;
+        }
+    }
+
+    /**
+     * The value that a property has after it was set to this one. Integers in a list with floats
+     * become floats.
+     *
+     * @throws IllegalArgumentException that completes "The property cannot be …"
+     */
+    public static Object stored(Object value) {
+        if (!(value instanceof List<?> list)) {
+            return single(value);
+        }
+        if (list instanceof Floats || list.isEmpty()) {
+            return list.isEmpty() ? List.of() : list;
+        }
+        if (list.stream().allMatch(each -> each instanceof Long || each instanceof Double)
+                && list.stream().anyMatch(Double.class::isInstance)) {
+            return new Floats(
+                    list.stream().mapToDouble(each -> ((Number) each).doubleValue()).toArray());
+        }
+        for (Object each : list) {
+            if (each == null
+                    || each instanceof List
+                    || each instanceof Blob
+                    || each instanceof Vector) {
+                throw new IllegalArgumentException(
+                        "a list that contains "
+                                + (each == null ? "null" : "lists, bytes or vectors"));
+            }
+            if (single(each).getClass() != list.getFirst().getClass()) {
+                throw new IllegalArgumentException(
+                        "a list of %s and %s values".formatted(type(list.getFirst()), type(each)));
+            }
+        }
+        return List.copyOf(list);
+    }
+
+    private static Object single(Object value) {
+        if (value instanceof String text && !JsonTree.isWellFormed(text)) {
+            throw new IllegalArgumentException("a string with an unpaired surrogate");
+        }
+        var _ = type(value);
+        return value;
+    }
+
+    /**
+     * One of {@link #TYPES}, {@code Blob}, {@code Vector}, {@code [T]}, or {@code []} for the empty
+     * list.
+     */
+    public static String type(Object value) {
+        return switch (value) {
+            case String _ -> "String";
+            case Boolean _ -> "Bool";
+            case Long _ -> "I64";
+            case Double _ -> "F64";
+            case LocalDate _ -> "Date";
+            case LocalTime _ -> "LocalTime";
+            case OffsetTime _ -> "Time";
+            case LocalDateTime _ -> "LocalDateTime";
+            case ZonedDateTime _ -> "DateTime";
+            case Period _ -> "Duration";
+            case Point _ -> "Point";
+            case Blob _ -> "Blob";
+            case Vector _ -> "Vector";
+            case List<?> list -> "[" + (list.isEmpty() ? "" : type(list.getFirst())) + "]";
+            default -> throw new IllegalArgumentException("a map or an entity");
+        };
+    }
+
+    /**
+     * Why a text cannot be a label, a relationship type or the name of a property; empty if it can.
+     */
+    public static Optional<String> problemOfName(String name) {
+        if (name.isEmpty() || name.indexOf('\0') >= 0 || !JsonTree.isWellFormed(name)) {
+            return Optional.of(
+                    "a name cannot be empty, or contain a null character or an unpaired surrogate");
+        }
+        return name.length() > NAME_BYTES_MAX / 3
+                        && name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX
+                ? Optional.of(
+                        "the name '%s…' has more than %d bytes"
+                                .formatted(prefix(name), NAME_BYTES_MAX))
+                : Optional.empty();
+    }
+
+    /**
+     * A short text that two values share exactly if Cypher takes them as equal, so 1 and 1.0 have
+     * the same. It resembles their literal. A long one ends with its SHA-256 instead.
+     */
+    public static String canonical(Object value) {
+        String text = literal(value);
+        return text.length() <= SHORT_MAX ? text : prefix(text) + "…#" + digest(text);
+    }
+
+    private static String prefix(String text) {
+        return text.substring(0, text.offsetByCodePoints(0, PREFIX));
+    }
+
+    static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            MessageDigest.getInstance("SHA-256")
+                                    .digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String literal(Object value) {
+        return switch (value) {
+            case String text -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+            case Double number
+                    when number == Math.rint(number) && number >= -0x1p63 && number < 0x1p63 ->
+                    Long.toString(number.longValue());
+            case Long _, Double _, Boolean _ -> value.toString();
+            case List<?> list ->
+                    list.stream()
+                            .map(OpenValues::literal)
+                            .collect(Collectors.joining(", ", "[", "]"));
+            case Period(long months, long days, long seconds, int nanoseconds) ->
+                    "Duration" + List.<Object>of(months, days, seconds, nanoseconds);
+            case Point(int srid, List<Double> coordinates) ->
+                    "Point(%d, %s)".formatted(srid, literal(coordinates));
+            case Blob(byte[] bytes) -> "Blob(" + HexFormat.of().formatHex(bytes) + ")";
+            default -> type(value) + "(" + value + ")";
+        };
+    }
+}

@@ -1,0 +1,231 @@
+package dev.hedgerow.schema.language;
+
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.LabelRule.Kind;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.language.Syntax.Argument;
+import dev.hedgerow.schema.language.Syntax.Mark;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Compiles a schema that begins with {@code open}. Its declarations are rules on labels and
+ * relationship types. A property without {@code ?} must exist, and one whose type is not {@code
+ * Any} must have that type.
+ */
+final class OpenCompiler {
+    private static final int RULES_MAX = 5_000;
+    private static final int PROPERTIES_MAX = 32;
+    private static final Map<String, Kind> INDEXES =
+            Map.of("range", Kind.RANGE_INDEX, "text", Kind.TEXT_INDEX, "point", Kind.POINT_INDEX);
+
+    private final TokenStream tokens;
+    private final Problems problems;
+    private final AnnotationParser marks;
+    private final Map<String, LabelRule> rules = new LinkedHashMap<>();
+    private final Set<List<Object>> policies = new HashSet<>();
+
+    private boolean isOfNodes;
+    private String label = "";
+
+    private OpenCompiler(List<Token> all, Problems problems) {
+        this.problems = problems;
+        tokens = new TokenStream(all, problems);
+        marks = new AnnotationParser(tokens);
+    }
+
+    static Schema compile(List<Token> tokens, Problems problems) {
+        var compiler = new OpenCompiler(tokens, problems);
+        compiler.file();
+        problems.throwIfAny();
+        return SystemTypes.open(List.copyOf(compiler.rules.values()));
+    }
+
+    private void file() {
+        tokens.next();
+        while (!tokens.isEnd()) {
+            try {
+                declaration();
+            } catch (TokenStream.SyntaxError _) {
+                tokens.next();
+                tokens.skipToDeclaration();
+            }
+        }
+    }
+
+    private void declaration() {
+        if (!tokens.isDeclaration() || tokens.peek().text().equals("interface")) {
+            throw tokens.fail(
+                    "expected `node` or `edge`, found " + tokens.peek(),
+                    "an open schema has only rules on labels and relationship types");
+        }
+        isOfNodes = tokens.next().text().equals("node");
+        label = name(tokens.next());
+        tokens.expect("{", "to begin the rules of `%s`".formatted(label));
+        while (!tokens.accept("}")) {
+            if (tokens.peek().is("@")) {
+                rule(marks.mark(), List.of());
+            } else if (tokens.isProperty()) {
+                property(tokens.next());
+            } else {
+                throw tokens.fail("expected a property, a rule or `}`, found " + tokens.peek(), "");
+            }
+            tokens.accept(",");
+        }
+    }
+
+    private String name(Token name) {
+        OpenValues.problemOfName(name.text()).ifPresent(problem -> problems.report(name, problem));
+        return name.text();
+    }
+
+    private void property(Token at) {
+        List<String> own = List.of(name(at));
+        tokens.next();
+        String type = types();
+        boolean isRequired = !tokens.accept("?");
+        String typeName = "";
+        String existenceName = "";
+        for (Mark mark : marks.marks()) {
+            String word = mark.name().text();
+            if (word.equals("typed") && !type.isEmpty()) {
+                typeName = options(mark, 0, "name").getOrDefault("name", "");
+            } else if (word.equals("required") && isRequired) {
+                existenceName = options(mark, 0, "name").getOrDefault("name", "");
+            } else if (word.equals("merge")) {
+                policy(mark, own);
+            } else {
+                rule(mark, own);
+            }
+        }
+        if (!type.isEmpty()) {
+            add(at, typeName, Kind.PROPERTY_TYPE, own, type);
+        }
+        if (isRequired) {
+            add(at, existenceName, Kind.EXISTENCE, own, "");
+        }
+    }
+
+    /** The alternatives of a type, sorted; empty for {@code Any}. */
+    private String types() {
+        if (tokens.peek().text().equals("Any")) {
+            tokens.next();
+            return "";
+        }
+        var types = new TreeSet<String>();
+        do {
+            boolean isList = tokens.accept("[");
+            if (!OpenValues.TYPES.contains(tokens.peek().text())) {
+                throw tokens.fail(
+                        "an open graph has no type " + tokens.peek(),
+                        "the types are Any, " + String.join(", ", OpenValues.TYPES));
+            }
+            String word = tokens.next().text();
+            types.add(
+                    isList
+                            ? "["
+                                    + word
+                                    + tokens.expect("]", "after the type of the elements").text()
+                            : word);
+        } while (tokens.accept("|"));
+        return String.join(" | ", types);
+    }
+
+    private void policy(Mark mark, List<String> own) {
+        List<String> words =
+                Stream.of(Property.MergePolicy.values())
+                        .map(each -> each.name().toLowerCase(Locale.ROOT))
+                        .toList();
+        if (mark.arguments().size() != 1
+                || !(mark.arguments().getFirst() instanceof Argument.Word(Token word))
+                || !words.contains(word.text())) {
+            problems.report(
+                    mark.name(),
+                    "@merge needs one policy",
+                    "there are " + String.join(", ", words));
+        } else if (!policies.add(List.of(isOfNodes, label, own))) {
+            problems.report(mark.name(), "the property has a merge policy already", "remove one");
+        } else {
+            add(mark.name(), "", Kind.MERGE_POLICY, own, word.text());
+        }
+    }
+
+    /**
+     * @param own the property that the rule follows, if it names none
+     */
+    private void rule(Mark mark, List<String> own) {
+        List<String> named =
+                mark.arguments().stream()
+                        .takeWhile(Argument.Word.class::isInstance)
+                        .map(each -> name(each.at()))
+                        .toList();
+        List<String> properties = named.isEmpty() ? own : named;
+        String word = mark.name().text();
+        if (!List.of("index", "unique", "key").contains(word)) {
+            problems.report(
+                    mark.name(),
+                    "an open schema has no @%s here".formatted(word),
+                    "there are @unique, @key, @index and @merge; @required and @typed name the constraints of a property");
+            return;
+        }
+        Map<String, String> options =
+                word.equals("index")
+                        ? options(mark, named.size(), "name", "kind")
+                        : options(mark, named.size(), "name");
+        Kind kind =
+                word.equals("index")
+                        ? INDEXES.get(options.getOrDefault("kind", "range"))
+                        : word.equals("key") ? Kind.KEY : Kind.UNIQUENESS;
+        int max = kind == Kind.TEXT_INDEX || kind == Kind.POINT_INDEX ? 1 : PROPERTIES_MAX;
+        if (kind == null) {
+            problems.report(
+                    mark.name(),
+                    "there is no such kind of index",
+                    "there are range, text and point");
+        } else if (properties.isEmpty()
+                || properties.size() > max
+                || Set.copyOf(properties).size() < properties.size()) {
+            problems.report(
+                    mark.name(), "the %s needs 1 to %d different properties".formatted(kind, max));
+        } else {
+            add(mark.name(), options.getOrDefault("name", ""), kind, properties, "");
+        }
+    }
+
+    private Map<String, String> options(Mark mark, int first, String... allowed) {
+        var options = new HashMap<String, String>();
+        for (Argument argument : mark.arguments().subList(first, mark.arguments().size())) {
+            if (!(argument instanceof Argument.Named(Token at, Argument value)
+                    && List.of(allowed).contains(at.text())
+                    && AnnotationRules.plain(value) instanceof String text
+                    && options.put(at.text(), text) == null)) {
+                problems.report(
+                        argument.at(),
+                        "@%s has no such argument".formatted(mark.name().text()),
+                        "it takes " + String.join(" and ", allowed));
+            }
+        }
+        return options;
+    }
+
+    private void add(Token at, String name, Kind kind, List<String> properties, String argument) {
+        var rule = new LabelRule(name, kind, isOfNodes, label, properties, argument);
+        OpenValues.problemOfName(rule.name()).ifPresent(problem -> problems.report(at, problem));
+        LabelRule other = rules.putIfAbsent(rule.name(), rule);
+        if (other != null) {
+            problems.report(
+                    at, "there is already the " + other, "remove one, or choose another name");
+        } else if (rules.size() == RULES_MAX + 1) {
+            problems.report(at, "a schema has at most %,d rules".formatted(RULES_MAX));
+        }
+    }
+}
