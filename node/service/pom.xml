@@ -19,6 +19,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>

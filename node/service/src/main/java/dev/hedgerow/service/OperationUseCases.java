@@ -20,6 +20,7 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.job.ChangeRule;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.retention.CompactGraph;
 import dev.hedgerow.service.retention.Erase;
@@ -39,6 +40,7 @@ public final class OperationUseCases {
     private final IdempotentExecutor idempotentExecutor;
     private final RemoveGraph removeGraph;
     private final ApplySchema applySchema;
+    private final ChangeRule changeRule;
     private final ApplySchemaToGraphs applySchemaToGraphs;
 
     OperationUseCases(
@@ -47,10 +49,12 @@ public final class OperationUseCases {
             IdempotentExecutor idempotentExecutor,
             RemoveGraph removeGraph,
             ApplySchema applySchema,
+            ChangeRule changeRule,
             ApplySchemaToGraphs applySchemaToGraphs) {
         this.applySchemaToGraphs = applySchemaToGraphs;
         this.removeGraph = removeGraph;
         this.applySchema = applySchema;
+        this.changeRule = changeRule;
         this.operations = operations;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
@@ -194,7 +198,10 @@ public final class OperationUseCases {
 
     private void checkStart(Principal principal, String action, Operation operation) {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
-        if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
+        Optional<ChangeRule.Request> rule = Operations.request(operation, changeRule);
+        if (rule.isPresent()) {
+            var _ = authorizer.change(principal, action, rule.get().graph(), rule.get().branch());
+        } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
             authorizer.checkErasure(principal, action);
         } else if (schema.isPresent()) {
             var _ =

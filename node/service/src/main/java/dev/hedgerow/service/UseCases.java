@@ -13,6 +13,7 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.job.ChangeRule;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
@@ -52,6 +53,7 @@ public final class UseCases {
     private final GraphDeletion deletion;
     private final ReplaceInstance replaceInstance;
     private final ApplySchema applySchema;
+    private final ChangeRule changeRule;
     private final ApplySchemaToGraphs applySchemaToGraphs;
 
     private final Authorizer authorizer;
@@ -67,6 +69,7 @@ public final class UseCases {
         replaceInstance = ReplaceInstance.of(parts);
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
+        changeRule = new ChangeRule(parts.graphs(), parts.operations(), authorizer, applySchema);
         applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
         graphs = new GraphUseCases(parts, authorizer, once, deletion, quotas);
         schemas =
@@ -87,6 +90,7 @@ public final class UseCases {
                         once,
                         removeGraph,
                         applySchema,
+                        changeRule,
                         applySchemaToGraphs);
         fleet = new FleetUseCases(parts, authorizer, replaceInstance);
         access = new AccessTokens(parts.store(), parts.environment());
@@ -104,6 +108,7 @@ public final class UseCases {
         return List.of(
                 removeGraph,
                 applySchema,
+                changeRule,
                 applySchemaToGraphs,
                 replaceInstance,
                 erase,

@@ -1,6 +1,6 @@
 package dev.hedgerow.columns.open;
 
-import dev.hedgerow.columns.read.SchemaRules;
+import dev.hedgerow.columns.SchemaRules;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.SchemaRule;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.read;
 
+import dev.hedgerow.columns.SchemaRules;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.schema.EntityType;

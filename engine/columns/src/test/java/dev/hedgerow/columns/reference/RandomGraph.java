@@ -2,6 +2,7 @@ package dev.hedgerow.columns.reference;
 
 import dev.hedgerow.columns.reference.ReferenceGraph.Node;
 import dev.hedgerow.columns.reference.ReferenceGraph.Relationship;
+import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -110,13 +111,22 @@ final class RandomGraph {
     private static final List<String> NAMES = List.of("a", "b", "c", "B", "ab", "é");
 
     private final RandomChoices choices;
+    private final boolean isOpen;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Relationship> relationships = new ArrayList<>();
     private final Map<Integer, Map<String, @Nullable Object>> nodeRows = new HashMap<>();
     private final Map<Integer, Map<String, @Nullable Object>> edgeRows = new HashMap<>();
 
     RandomGraph(RandomChoices choices) {
+        this(choices, false);
+    }
+
+    /**
+     * @param isOpen whether it has no decimals and maps, which an open graph cannot store
+     */
+    RandomGraph(RandomChoices choices, boolean isOpen) {
         this.choices = choices;
+        this.isOpen = isOpen;
         for (int i = choices.below(4); i >= 0; i--) {
             add("Person", Map.of("id", (long) i, "name", choices.of(NAMES)));
         }
@@ -181,7 +191,12 @@ final class RandomGraph {
     private void fill(
             String type, Map<String, Object> values, Map<String, @Nullable Object> stored) {
         for (Property property : PROPERTIES.get(type)) {
-            int number = choices.below(6);
+            int number =
+                    isOpen
+                                    && (property.kind() == GeneratedType.DECIMAL
+                                            || property.kind() == GeneratedType.MAP)
+                            ? 0
+                            : choices.below(6);
             stored.put(property.name(), number == 0 ? null : stored(property.kind(), number));
             if (number > 0) {
                 values.put(property.name(), value(property.kind(), number));
@@ -252,6 +267,21 @@ final class RandomGraph {
             case "City" -> List.of(values.get("name"));
             default -> List.of(values.get("code"), values.get("num"));
         };
+    }
+
+    /** Creates the graph, and returns the numbers of its nodes. */
+    List<Long> write(GraphWriter writer) {
+        List<Long> numbers =
+                nodes.stream()
+                        .map(node -> writer.createNode(node.labels(), node.properties()))
+                        .toList();
+        relationships.forEach(each ->
+                writer.createRelationship(
+                        each.type(),
+                        numbers.get(each.source()),
+                        numbers.get(each.target()),
+                        each.properties()));
+        return numbers;
     }
 
     /** A first commit with rows that the second one changes and deletes. */

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.columns.OpenStore;
 import dev.hedgerow.columns.reference.ResultComparison.Outcome;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Graph;
@@ -28,11 +29,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random queries on random graphs in the store have the rows that the reference finds. {@code
@@ -89,6 +90,29 @@ class RandomQueriesTest {
         return data(versions, graph);
     }
 
+    /**
+     * @param changed whether its tables are derived from some with other rows, or else come from a
+     *     scan
+     */
+    private GraphData loadOpen(RandomGraph random, boolean changed, boolean indexed) {
+        String rules =
+                "node Person { @index(id) @index(name) @index(rank) @index(height) @index(born) @index(tags) }  edge Knows { @index(since) @index(weight) }";
+        var open =
+                OpenStore.create(
+                        store,
+                        new GraphVersions(environment.clock(), 64 << 20),
+                        "g" + graphs.getAndIncrement(),
+                        indexed ? rules : "");
+        var _ = open.write("main", data -> random.write(data.writer().orElseThrow()));
+        if (changed) {
+            var _ = open.run("main", "MATCH (n) DETACH DELETE n");
+            var _ = open.write("main", data -> random.write(data.writer().orElseThrow()));
+        } else {
+            open.versions().drop(open.graph().id());
+        }
+        return open.version("main").data();
+    }
+
     private GraphData data(GraphVersions versions, Graph graph) {
         return versions.get(
                         graph,
@@ -105,15 +129,17 @@ class RandomQueriesTest {
         private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     }
 
-    @Test
-    void rowsEqualThoseOfTheReference() {
+    @ParameterizedTest(name = "open: {0}")
+    @ValueSource(booleans = {false, true})
+    void rowsEqualThoseOfTheReference(boolean isOpen) {
         var counts = new Counts();
         Deadline end = environment.clock().deadline(SECONDS);
         IntStream.range(0, QUERIES / QUERIES_OF_GRAPH)
                 .parallel()
                 .filter(_ ->
                         counts.failures.size() < FAILURES_MAX && !end.passed(environment.clock()))
-                .forEach(graph -> compare(new Random(seed + graph), graph % 2 == 0, counts));
+                .forEach(
+                        graph -> compare(new Random(seed + graph), graph % 2 == 0, isOpen, counts));
         System.out.printf(
                 "%,d random queries, %,d of them with rows, %,d too large for the reference%n",
                 counts.done.get(), counts.withRows.get(), counts.skipped.get());
@@ -123,9 +149,12 @@ class RandomQueriesTest {
     }
 
     /** Runs some queries on one graph. */
-    private void compare(Random random, boolean changed, Counts counts) {
-        var graph = new RandomGraph(RandomChoices.random(random));
-        GraphData data = load(graph, changed, random.nextBoolean());
+    private void compare(Random random, boolean changed, boolean isOpen, Counts counts) {
+        var graph = new RandomGraph(RandomChoices.random(random), isOpen);
+        GraphData data =
+                isOpen
+                        ? loadOpen(graph, changed, random.nextBoolean())
+                        : load(graph, changed, random.nextBoolean());
         GraphData planned =
                 random.nextBoolean() ? FalseStatistics.of(data, random.nextLong()) : data;
         ReferenceGraph plain = graph.graph();

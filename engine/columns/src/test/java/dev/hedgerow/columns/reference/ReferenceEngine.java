@@ -72,7 +72,7 @@ public final class ReferenceEngine {
         var clock = environment.clock();
         var budget = new Budget(clock, clock.deadline(Duration.ofMinutes(5)), Long.MAX_VALUE);
         var context = new CallContext(budget, clock, environment.random());
-        Query query = CypherParser.parse(text, budget);
+        Query query = (Query) CypherParser.parse(text, budget);
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =
                 last.projection().items().stream().map(Projection.Item::name).toList();

@@ -112,7 +112,7 @@ final class ResultComparison {
                         LIMITS.maxBytes());
         var context = new CallContext(budget, environment.clock(), environment.random());
         try {
-            Query parsed = CypherParser.parse(query.text(), budget);
+            Query parsed = (Query) CypherParser.parse(query.text(), budget);
             var interpreter =
                     new Interpreter(
                             plain, nullable(RandomQuery.parameters()), context, mistakes, workMax);

@@ -24,6 +24,7 @@ public final class RandomValues {
 
     public Object of(ValueType type) {
         return switch (type) {
+            case ValueType.OpenMap _ -> throw new IllegalArgumentException("no schema declares it");
             case Scalar.STRING -> text();
             case Scalar.BOOL -> random.nextBoolean();
             case Scalar.I32 -> whole(Integer.MIN_VALUE, Integer.MAX_VALUE);

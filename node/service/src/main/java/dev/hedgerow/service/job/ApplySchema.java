@@ -84,26 +84,32 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
 
     @Override
     public List<Target> targets(Request request) {
-        return List.of(
-                Target.exclusive("schema", request.graph()),
-                Target.shared("graph", request.graph()));
+        return targets(request.graph());
+    }
+
+    static List<Target> targets(String graph) {
+        return List.of(Target.exclusive("schema", graph), Target.shared("graph", graph));
     }
 
     @Override
     public void run(Request request, Steps steps) {
         Graph graph = graphs.open(new GraphId(request.graph()));
-        SchemaMigrationResult changed = change(graph, request, steps);
+        complete(graph, request.branch(), change(graph, request, steps), steps);
+    }
+
+    /** The steps after the one that begins a change. */
+    void complete(Graph graph, String branch, SchemaMigrationResult changed, Steps steps) {
         failpoints.reached(ApplyStep.CHANGED);
         abandonOnFailure(
                 graph,
-                request.branch(),
+                branch,
                 changed.version(),
                 () ->
                         steps.run(
                                 "migrate",
                                 () -> {
                                     graph.completeSchema(
-                                            request.branch(),
+                                            branch,
                                             changed.version(),
                                             steps.origin().actor(),
                                             (rows, total) -> {
@@ -118,14 +124,13 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                         Long.class,
                         () ->
                                 graph.fillIndexes(
-                                        request.branch(),
-                                        rows -> steps.progress().at(rows, 0, "rows")));
+                                        branch, rows -> steps.progress().at(rows, 0, "rows")));
         failpoints.reached(ApplyStep.FILLED);
-        steps.run("clear", () -> graph.dropIndexEntries(request.branch(), changed.dropped()));
+        steps.run("clear", () -> graph.dropIndexEntries(branch, changed.dropped()));
         failpoints.reached(ApplyStep.CLEARED);
         steps.output(
                 new AppliedSchema(
-                        request.branch(),
+                        branch,
                         changed.version(),
                         changed.steps(),
                         indexed,

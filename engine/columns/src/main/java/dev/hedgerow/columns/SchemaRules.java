@@ -1,4 +1,4 @@
-package dev.hedgerow.columns.read;
+package dev.hedgerow.columns;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.SchemaRule;

@@ -1,0 +1,90 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.cypher.TestEngine.Table;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.Statement;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** An open graph in a store, and statements that commit to it. */
+public record OpenStore(Store store, Graph graph, GraphVersions versions, Environment environment) {
+    /** Creates a graph with the rules of a schema, which follow its word {@code open}. */
+    public static OpenStore create(Store store, GraphVersions versions, String name, String rules) {
+        Environment environment = Environment.system();
+        return new OpenStore(
+                store,
+                new Graphs(store, environment)
+                        .create(
+                                new CreateGraph(
+                                        "default", name, Schemas.OPEN + rules, "open.pg", "ann")),
+                versions,
+                environment);
+    }
+
+    public GraphVersion version(String branch) {
+        return versions.get(
+                graph,
+                new ViewAddress.Head(branch),
+                environment.clock().deadline(Duration.ofMinutes(1)));
+    }
+
+    /** Runs work on a private version, and commits its changes. */
+    public <T> T write(String branch, Function<GraphData, T> work) {
+        var writable = new WritableVersion(version(branch), environment);
+        T result = work.apply(writable.data());
+        var _ = commit(branch, writable.finish()).orThrow();
+        return result;
+    }
+
+    public WriteOutcome commit(String branch, WritableVersion.Changes changes) {
+        return graph.commit(
+                new Statement.Write(
+                        new Statement("", changes.reads()),
+                        branch,
+                        changes.version().schema().version(),
+                        changes.rows(),
+                        "",
+                        "ann",
+                        Optional.empty()));
+    }
+
+    public Table run(String branch, PreparedQuery query, Map<String, @Nullable Object> parameters) {
+        return query.isUpdate()
+                ? write(branch, data -> TestEngine.run(query, data, parameters))
+                : TestEngine.run(query, version(branch).data(), parameters);
+    }
+
+    public List<List<@Nullable Object>> run(String branch, String cypher) {
+        return run(
+                        branch,
+                        new Cypher(environment).prepare(cypher, version(branch).data()),
+                        Map.of())
+                .rows();
+    }
+
+    /** Gives a branch other rules. */
+    public void migrate(String branch, String rules) {
+        Schema schema = Schemas.parse("open.pg", Schemas.OPEN + rules);
+        SchemaMigrationResult begun =
+                store.transact(
+                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+        graph.completeSchema(branch, begun.version(), "ann", (_, _) -> {});
+    }
+}
