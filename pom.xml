@@ -28,6 +28,7 @@
     <module>node/api</module>
     <module>node/console</module>
     <module>node/service</module>
+    <module>node/bolt</module>
     <module>node/server</module>
     <module>clients/java</module>
     <module>clients/cli</module>
@@ -140,6 +141,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>

@@ -54,6 +54,8 @@ class Node:
                     self.data,
                     "--port",
                     str(self.port),
+                    "--bolt-port",
+                    "off",
                     *self.flags,
                 ],
                 env={**os.environ, "HOME": str(self.home)},

@@ -1,5 +1,7 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.query.slow.QueryText;
+
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,6 +52,9 @@ public record QueryRequest(
             Limits limits) {
         this(cypher, parameters, minCommit, limits, Optional.empty(), Optional.empty(), "");
     }
+
+    /** The text on one line, with {@code ?} for each number and string, which can be private. */
+    public String withoutValues() { return QueryText.withoutValues(cypher); }
 
     /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {

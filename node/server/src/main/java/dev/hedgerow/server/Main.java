@@ -1,5 +1,9 @@
 package dev.hedgerow.server;
 
+import dev.hedgerow.server.bolt.BoltEndpoint;
+import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.bolt.BoltServer;
+
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Environment;
@@ -64,7 +68,8 @@ public final class Main {
     private final AtomicReference<Optional<Node>> node = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<DynamoDbEndpoint>> tables =
             new AtomicReference<>(Optional.empty());
-    private final Instant startedAt;
+    private final AtomicReference<Optional<BoltServer>> bolt = new AtomicReference<>(Optional.empty());
+ private final Instant startedAt;
 
     private Main(NodeConfiguration configuration, Environment world) {
         this.configuration = configuration;
@@ -203,8 +208,8 @@ public final class Main {
                             .listening()
                             .dynamodb()
                             .map(requested -> open(requested, started, tls, meters)));
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
+            bolt.set(configuration.listening().bolt().flatMap(requested -> open(requested, started, tls, meters)));
+ Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
             restContext.open(started.useCases(), started.id());
             started.measure(meters, configuration.data(), world);
             started.warmUp(world);
@@ -214,8 +219,14 @@ public final class Main {
         }
         String url = configuration.url(httpServer.port());
         files.announce(url, node.get().flatMap(Node::cluster), tls.map(NodeTls::certificate));
+        printAddresses(files, url);
+        await(stopped);
+    }
+
+    private void printAddresses(NodeFiles files, String url) {
         System.out.println("hedgerow: data in " + configuration.data());
         System.out.println("hedgerow: the administrator's token is in " + files.tokenFile());
+        bolt.get().ifPresent(server -> System.out.println("hedgerow: Bolt at %s://%s:%d, with a token as the password".formatted(configuration.listening().tls().isPresent() ? "bolt+s" : "bolt", configuration.bind(), server.port())));
         tables.get()
                 .ifPresent(port ->
                         System.out.println(
@@ -227,7 +238,6 @@ public final class Main {
                                                         : "for access keys of 'hedgerow key create'")));
         consoleLink(files, url).ifPresent(System.out::println);
         System.out.println("hedgerow: listening on " + url);
-        await(stopped);
     }
 
     /** A link that signs the administrator in; empty if the token in the file was revoked. */
@@ -273,6 +283,20 @@ public final class Main {
                 started.useCases().tableKeys(),
                 world,
                 meters);
+    }
+
+    /** Empty if the default port is taken, for example by Neo4j or by another node. */
+    private Optional<BoltServer> open(NodeConfiguration.Bolt requested, Node started, Optional<NodeTls> tls, PrometheusMeterRegistry meters) {
+        var settings = new BoltServer.Settings(new InetSocketAddress(configuration.bind(), requested.port()), tls.map(Function.identity()), BoltLimits.DEFAULT, buildVersion());
+        try {
+            return Optional.of(BoltEndpoint.open(settings, started, restContext, LIMITS.bodies().memoryMax(), meters, world));
+        } catch (HedgerowException e) {
+            if (requested.isRequired() || e.failure() != Failure.INVALID_CONFIGURATION) {
+                throw e;
+            }
+            System.out.println("hedgerow: runs without Bolt. " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** The home folder from the environment, as commands find it. */
@@ -351,8 +375,7 @@ public final class Main {
     private void stop(HttpServer httpServer, Node node, NodeFiles files, CountDownLatch stopped) {
         try {
             node.stepDown();
-            httpServer.close();
-            tables.get().ifPresent(DynamoDbEndpoint::close);
+            bolt.get().ifPresent(BoltServer::close); httpServer.close(); tables.get().ifPresent(DynamoDbEndpoint::close);
             node.close();
             files.withdraw();
         } finally {

@@ -1,5 +1,15 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.kernel.CommitTimestamp;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.hedgerow.cypher.SchemaRule;
+
+import dev.hedgerow.service.session.SessionTransaction;
+import dev.hedgerow.service.session.Databases;
+import dev.hedgerow.service.session.Commands;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -24,16 +34,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs queries, lists them, and cancels them. */
+/** Runs queries and the transactions of sessions, lists queries, and cancels them. */
 public final class CypherUseCases {
-    private static final int MESSAGE_MAX = 200;
+    
 
     private final Authorizer authorizer;
     private final Queries queries;
     private final Clock clock;
     private final Store store;
 
-    CypherUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer) {
+    private final Commands commands;
+    private final Databases databases;
+    private final ServiceDependencies serviceDependencies;
+
+    CypherUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer, Databases databases, Commands commands) {
+        this.serviceDependencies = serviceDependencies; this.databases = databases; this.commands = commands;
         this.authorizer = authorizer;
         this.queries = serviceDependencies.queries();
         this.store = serviceDependencies.store();
@@ -66,26 +81,83 @@ public final class CypherUseCases {
         WriteAccess access =
                 branch -> {
                     if (request.readOnly()) {
-                        throw HedgerowException.of(
-                                Failure.INVALID_REQUEST,
-                                "The query changes the graph, and this request only reads");
+                        throw Commands.readOnly();
                     }
                     var _ = authorizer.commit(principal, "write with Cypher", graph, branch);
                     return new WriteAccess.Author(
                             principal.actor(),
-                            request.message().orElseGet(() -> shortened(request.query().cypher())),
+                            request.message().orElseGet(() -> SessionTransaction.shortened(request.query().cypher())),
                             principal
                                     .own(request.key())
                                     .map(text -> new IdempotencyKey(text, clock.instant())));
                 };
-        return new QueryResponse(
-                open.entry().name(),
-                request.at(),
-                queries.run(
-                        open,
-                        past(open, address),
-                        request.query().chargedTo(principal.account()),
-                        access));
+        QueryAnswer answer = queries.run(open, past(open, address), request.query().chargedTo(principal.account()), access);
+        answer.command().ifPresent(command -> {
+            boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
+            var _ = commands.execute(new Commands.Call(principal, open, address, mayWrite), command);
+        });
+        return new QueryResponse(open.entry().name(), request.at(), answer);
+    }
+
+    /**
+     * What a session works on.
+     *
+     * @param name as the session calls it
+     */
+    public record Database(String name, Graph graph, ViewAddress at) {}
+
+    /**
+     * Resolves the database of a session. Its name is an address: {@code graph}, {@code graph@branch}, {@code graph@co_…} or {@code graph@TIME}.
+     *
+     * <p>No name, and {@code neo4j}, mean the home database: the user's name as an address. For the user {@code neo4j} that is the only graph of the
+     * token, or else the open graph {@code neo4j}, which is created at its first use.
+     *
+     * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
+     */
+    public Database database(Principal principal, String user, Optional<String> name) {
+        Database found = databases.resolve(principal, user, name);
+        return new Database(found.name(), found.graph(), past(found.graph(), found.at()));
+    }
+
+    /**
+     * The settings of a transaction.
+     *
+     * @param message of its commit; if empty, its first statement that writes, without values
+     * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the head.
+     * @param cancellation ends its running statement, and all later ones
+     */
+    public record Settings(boolean isAutoCommit, boolean isReadOnly, boolean isSerializable, Optional<String> message, Optional<CommitTimestamp> minCommit, Cancellation cancellation) {}
+
+    /**
+     * A statement of a transaction.
+     *
+     * @param applied its command, if that changes anything
+     */
+    public record Statement(QueryStream stream, Optional<SchemaRule.Command> applied) {}
+
+    /** A {@link GraphTransaction} with the checks of {@link #query} for each statement, and for its commit. After a failure, it can only be closed. */
+    public interface Transaction extends AutoCloseable {
+        /**
+         * Begins a statement. A command in an explicit transaction is checked now, and executed by the commit.
+         *
+         * @param principal as it is authenticated now
+         * @param timeout at most a day, until its last row is read
+         */
+        Statement run(Principal principal, String cypher, Map<String, @Nullable Object> parameters, Duration timeout);
+
+        /** Commits an explicit transaction. */
+        void commit(Principal principal, Duration timeout);
+
+        /** Its commit, if it has changed rows. */
+        Optional<CommitTimestamp> committed();
+
+        @Override
+        void close();
+    }
+
+    /** Begins a transaction on a database of the caller. */
+    public Transaction begin(Principal principal, Database database, Settings settings) {
+        return new SessionTransaction(serviceDependencies, authorizer, commands, database, settings, principal.account());
     }
 
     /** A later commit does not contain one that a restore has dropped. */
@@ -104,12 +176,6 @@ public final class CypherUseCases {
         ViewAddress address = ViewAddress.parse(at);
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
         return queries.check(open, past(open, address), cypher, principal.account());
-    }
-
-    /** The beginning of a query, as the message of its commit. */
-    private static String shortened(String cypher) {
-        String line = cypher.strip().replaceAll("\\s+", " ");
-        return line.length() <= MESSAGE_MAX ? line : line.substring(0, MESSAGE_MAX) + "…";
     }
 
     /** The newest commit for a time that is not over: the cache keeps the result of a time. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.service.session.Databases;
+import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Fleet;
@@ -81,7 +83,8 @@ public final class UseCases {
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
-        cypher = new CypherUseCases(parts, authorizer);
+        var databases = new Databases(authorizer, graphs, branches);
+        cypher = new CypherUseCases(parts, authorizer, databases, new Commands(databases));
         releases = new ReleaseUseCases(parts, authorizer, once, checks);
         operations =
                 new OperationUseCases(

@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.cluster.MemberRequests.Kind;
 import dev.hedgerow.cluster.tls.Pem;
 import dev.hedgerow.consensus.RaftGroups;
@@ -185,6 +186,9 @@ public final class Cluster {
     public List<ClusterMember> members() {
         return requests().ask(RaftGroups.SYSTEM, Kind.LIST, "", "");
     }
+
+    /** Requests to the other members, over connections with certificates of the cluster. */
+    public PeerTransport peers() { return requests().log().transport(); }
 
     /** The Raft groups, in the order of their numbers. */
     public List<GroupStatus> groups() {

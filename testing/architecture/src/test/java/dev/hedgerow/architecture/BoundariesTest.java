@@ -78,8 +78,8 @@ final class BoundariesTest {
             onlyIn("org.eclipse.jetty..", "dev.hedgerow.server..");
 
     @ArchTest
-    static final ArchRule NETTY_IS_KNOWN_TO_THE_DYNAMODB_PORT =
-            onlyIn("io.netty..", "dev.hedgerow.dynamodb.http..");
+    static final ArchRule NETTY_IS_KNOWN_TO_THE_PORTS_OF_DYNAMODB_AND_BOLT =
+            onlyIn("io.netty..", "dev.hedgerow.dynamodb.http..", "dev.hedgerow.bolt.net..");
 
     @ArchTest
     static final ArchRule CODE_LOGS_THROUGH_SYSTEM_LOGGER =

@@ -61,11 +61,7 @@ final class ModulesTest {
                                     "operations",
                                     "fleet",
                                     "cluster",
-                                    "schema",
-                                    "graph",
-                                    "query")),
-                    Map.entry(
-                            "server",
+                                    "schema", "graph", "cypher", "query")), Map.entry("bolt", Set.of("kernel", "consensus", "cluster", "schema", "graph", "cypher", "query", "service")), Map.entry("server",
                             Set.of(
                                     "kernel",
                                     "store",
@@ -80,9 +76,7 @@ final class ModulesTest {
                                     "cypher",
                                     "columns",
                                     "query",
-                                    "service",
-                                    "api",
-                                    "console")),
+                                    "service", "bolt", "api", "console")),
                     Map.entry("api", Set.of("kernel")),
                     Map.entry("console", Set.of()),
                     Map.entry("client", Set.of("kernel", "api")),

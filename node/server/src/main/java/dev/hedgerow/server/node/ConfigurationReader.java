@@ -184,7 +184,7 @@ public final class ConfigurationReader {
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
-        Optional<DynamoDb> dynamodb = dynamodb(bind);
+        var listening = new ListenAddress(bind, port, dynamodb(bind), bolt(), tls);
         var logs =
                 new NodeConfiguration.LogOptions(
                         word(NodeOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
@@ -202,7 +202,7 @@ public final class ConfigurationReader {
         }
         return new NodeConfiguration(
                 data,
-                new ListenAddress(bind, port, dynamodb, tls),
+                listening,
                 workers,
                 queries,
                 new NodeConfiguration.StoreSettings(retention, storeMemory),
@@ -304,6 +304,10 @@ public final class ConfigurationReader {
                             value(NodeOption.BIND).place(),
                             "'%s' is not a valid address".formatted(bind)));
         }
+    }
+
+    private Optional<NodeConfiguration.Bolt> bolt() {
+        return value(NodeOption.BOLT_PORT).text().equals("off") ? Optional.empty() : Optional.of(new NodeConfiguration.Bolt(number(NodeOption.BOLT_PORT, 0, 65_535), given(NodeOption.BOLT_PORT).isPresent()));
     }
 
     private Optional<DynamoDb> dynamodb(String bind) {

@@ -215,7 +215,10 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::id);
     }
 
-    /** See {@link Cluster#lag}; empty if the node runs alone. */
+    /** Its cluster; empty if it runs alone. */
+ public Optional<Cluster> membership() { return cluster; }
+
+ /** See {@link Cluster#lag}; empty if the node runs alone. */
     public Optional<Duration> lag() {
         return cluster.map(Cluster::lag);
     }

@@ -83,14 +83,22 @@ public record NodeConfiguration(
      * @param bind the address
      * @param port of REST, 0 to 65,535; 0 selects a free one
      * @param dynamodb empty if the DynamoDB API is off
+     * @param bolt empty if Bolt is off
      * @param tls empty for connections in clear text
      */
-    public record ListenAddress(
-            String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) {
-        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb) {
-            this(bind, port, dynamodb, Optional.empty());
-        }
+    public record ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb, Optional<Bolt> bolt, Optional<TlsOptions> tls) {
+        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) { this(bind, port, dynamodb, Optional.empty(), tls); }
+
+        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb) { this(bind, port, dynamodb, Optional.empty()); }
     }
+
+    /**
+     * The port of Bolt.
+     *
+     * @param port 0 to 65,535; 0 selects a free one
+     * @param isRequired whether it was asked for, so that the node does not start if it is taken
+     */
+    public record Bolt(int port, boolean isRequired) {}
 
     /**
      * The certificate for clients.

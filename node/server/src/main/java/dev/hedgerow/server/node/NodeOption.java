@@ -23,8 +23,10 @@ public enum NodeOption {
             "7420",
             "0 to 65535",
             "The port of REST and the console. With 0 the node chooses a free port and prints it."),
-    DYNAMODB_PORT(
-            "dynamodb-port",
+    BOLT_PORT("bolt-port", "7687", "0 to 65535, or off",
+            "The port of Bolt, the protocol of Neo4j's drivers, at the same address. With 0 the node chooses a free port and prints it. "
+            + "If this setting is not given and the port is taken, the node says so and runs without Bolt."),
+    DYNAMODB_PORT("dynamodb-port",
             "off",
             "0 to 65535, or off",
             "The port of the DynamoDB API, at the same address. AWS's SDKs expect 8000 for a local "
@@ -33,7 +35,7 @@ public enum NodeOption {
             "tls",
             "false",
             "true or false",
-            "Whether REST and the DynamoDB API use TLS, with a certificate of the node's cluster. "
+            "Whether REST, Bolt and the DynamoDB API use TLS, with a certificate of the node's cluster. "
                     + "Clients trust `cluster/authority.pem` in the data directory. The node renews the certificate."),
     TLS_CERTIFICATE(
             "tls-certificate",
@@ -102,13 +104,13 @@ public enum NodeOption {
             "tenant-requests",
             "896",
             "1 to 1024",
-            "The maximum number of concurrent REST requests of a tenant. More requests are rejected "
+            "The maximum number of concurrent REST requests and Bolt transactions of a tenant. More requests are rejected "
                     + "with `overloaded` and can be retried. The limit of the node is 1,024."),
     TENANT_BODY_MEMORY(
             "tenant-body-memory",
             "90",
             "1 to 100",
-            "The share of the memory for REST bodies and large responses that a tenant can use, in "
+            "The share of the memory for REST bodies, Bolt messages and large responses that a tenant can use, in "
                     + "percent. This memory is a quarter of the heap."),
     TOKEN_GRAPHS(
             "token-graphs",
@@ -124,12 +126,12 @@ public enum NodeOption {
             "token-requests",
             "256",
             "1 to 1024",
-            "The maximum number of concurrent REST requests with one token, including event streams."),
+            "The maximum number of concurrent REST requests and Bolt transactions with one token, including event streams."),
     TOKEN_BODY_MEMORY(
             "token-body-memory",
             "60",
             "1 to 100",
-            "The share of the memory for REST bodies and large responses that one token can use, in "
+            "The share of the memory for REST bodies, Bolt messages and large responses that one token can use, in "
                     + "percent."),
     LOG_FORMAT(
             "log-format",

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -124,6 +125,12 @@ public final class RestContext {
             call.requireNoFields();
         }
         return principal;
+    }
+
+    /** Counts a request on another port for the quotas of its token and its tenant. */
+    public void charge(Reservation reservation, Principal principal) {
+        reservation.join(tokens, principal.account());
+        reservation.join(tenants, principal.tenant());
     }
 
     private void charge(Call call, Principal principal) {

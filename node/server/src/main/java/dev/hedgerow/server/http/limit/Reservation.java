@@ -32,8 +32,13 @@ public final class Reservation implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
+    /** Returns memory while the call goes on. */
+    public void give(long less) {
+        shares.forEach(share -> share.quota().give(share.owner(), less));
+        bytes -= less;
+    }
+
+    @Override public void close() {
         shares.forEach(share -> share.quota().end(share.owner(), bytes));
         shares.clear();
     }

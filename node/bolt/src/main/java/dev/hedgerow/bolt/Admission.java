@@ -1,0 +1,30 @@
+package dev.hedgerow.bolt;
+
+import dev.hedgerow.service.Principal;
+
+/** The quotas of requests and of the memory for their bodies, which Bolt shares with the other ports. */
+@FunctionalInterface
+public interface Admission {
+    /**
+     * Counts an open transaction, or a large message, as a request of a token.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED
+     */
+    Ticket admit(Principal principal);
+
+    /** A running request. One thread uses it. */
+    interface Ticket extends AutoCloseable {
+        /**
+         * Reserves memory.
+         *
+         * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED; REQUEST_TOO_LARGE
+         */
+        void take(long bytes);
+
+        void give(long bytes);
+
+        /** Ends the request, and returns its memory. */
+        @Override
+        void close();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hedgerow.bolt;
+
+import dev.hedgerow.cluster.Cluster;
+import java.time.Duration;
+import dev.hedgerow.kernel.Environment;
+import java.net.InetSocketAddress;
+import dev.hedgerow.bolt.cluster.Members;
+import java.util.Optional;
+import java.util.function.Supplier;
+import dev.hedgerow.bolt.cluster.Tunnels;
+import dev.hedgerow.service.UseCases;
+
+import dev.hedgerow.bolt.net.NettyServer;
+import dev.hedgerow.bolt.session.Session;
+import javax.net.ssl.SSLContext;
+/** Serves Bolt on one port. */
+public final class BoltServer implements AutoCloseable {
+    private final NettyServer server;
+    private final Optional<Tunnels> tunnels;
+
+    /**
+     * Where and how the server listens.
+     *
+     * @param tls for each new connection; empty for connections in clear text
+     * @param version of this build
+     */
+    public record Settings(InetSocketAddress address, Optional<Supplier<SSLContext>> tls, BoltLimits limits, String version) {}
+
+    /** Receives the outcome of each request, for metrics. */
+    @FunctionalInterface
+    public interface Observer {
+        /**
+         * @param request such as {@code RUN}
+         * @param status the code of a failure; empty for a success
+         * @param took from the start of its execution until its summary is written
+         */
+        void answered(String request, String status, Duration took);
+    }
+
+    private BoltServer(NettyServer server, Optional<Tunnels> tunnels) {
+        this.server = server;
+        this.tunnels = tunnels;
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @param cluster empty if the node runs alone
+     * @throws dev.hedgerow.kernel.HedgerowException INVALID_CONFIGURATION if the port is in use
+     */
+    public static BoltServer start(Settings settings, UseCases useCases, Optional<Cluster> cluster, Admission admission, Observer observer, Environment environment) {
+        NettyServer server = NettyServer.bind(settings, environment);
+        var address = new InetSocketAddress(settings.address().getAddress(), server.port());
+        Optional<Members> members = cluster.map(each -> new Members(each, address, environment));
+        var context = new Session.Context(useCases, admission, observer, members, settings, environment);
+        server.accept(context);
+        return new BoltServer(server, cluster.map(each -> new Tunnels(each.peers(), context)));
+    }
+
+    public int port() {
+        return server.port();
+    }
+
+    /** The number of open connections. */
+    public int connections() {
+        return server.connections();
+    }
+
+    /** Accepts no more connections, answers the requests that have arrived, and rolls back open transactions. */
+    @Override
+    public void close() {
+        tunnels.ifPresent(Tunnels::close);
+        server.close();
+    }
+}

@@ -1,0 +1,191 @@
+package dev.hedgerow.bolt.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import dev.hedgerow.kernel.Clock;
+import java.util.function.Consumer;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.bolt.session.Inbox;
+import java.net.InetSocketAddress;
+import java.util.List;
+import dev.hedgerow.bolt.cluster.Members;
+import java.util.concurrent.locks.ReentrantLock;
+import io.netty.buffer.Unpooled;
+
+import java.util.concurrent.locks.Condition;
+import dev.hedgerow.bolt.session.Link;
+import dev.hedgerow.bolt.session.Session;
+import io.netty.channel.Channel;
+/** One socket: it negotiates the version, passes chunks to the session's inbox, and sends its responses with backpressure. */
+final class Connection extends ByteToMessageDecoder implements Link {
+    private static final int MAGIC = 0x6060B017;
+    private static final int PROPOSALS = 4;
+    private static final int MAJOR = 5;
+    private static final int MINOR_MAX = 4;
+
+    private final Channel channel;
+    private final Session.Context context;
+    private final Clock clock;
+    private final Inbox inbox;
+    private final Consumer<Connection> ended;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition written = lock.newCondition();
+
+    /** Negative before the handshake. */
+    private volatile int minor = -1;
+    private volatile State state = State.ANONYMOUS;
+    private volatile long idleSince;
+    private ChannelFuture lastWrite;
+
+    /** @param ended is called when its session has ended */
+    Connection(Channel channel, Session.Context context, Consumer<Connection> ended) {
+        this.channel = channel;
+        this.context = context;
+        this.clock = context.environment().clock();
+        this.inbox = new Inbox(clock, channel.config()::setAutoRead);
+        this.ended = ended;
+        this.idleSince = clock.nanos();
+        this.lastWrite = channel.newSucceededFuture();
+    }
+
+    void start() {
+        var local = (InetSocketAddress) channel.localAddress();
+        var driver = new Session.Client.Driver(() -> minor, Members.address(local.getAddress().getHostAddress(), local.getPort()));
+        var _ = context.environment().threads().start("bolt", new Session(context, inbox, this, driver));
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext handler, ByteBuf in, List<Object> out) {
+        if (minor < 0) {
+            handshake(in);
+        }
+        while (minor >= 0 && in.readableBytes() >= Short.BYTES && in.readableBytes() >= Short.BYTES + in.getUnsignedShort(in.readerIndex())) {
+            var chunk = new byte[in.readUnsignedShort()];
+            in.readBytes(chunk);
+            inbox.put(chunk);
+        }
+    }
+
+    /** A proposal has a major and a minor version, and how many minor versions before it will also do. */
+    private void handshake(ByteBuf in) {
+        if (in.readableBytes() >= Integer.BYTES && in.getInt(in.readerIndex()) != MAGIC) {
+            in.skipBytes(in.readableBytes());
+            disconnect();
+        }
+        if (in.readableBytes() < (1 + PROPOSALS) * Integer.BYTES) {
+            return;
+        }
+        in.skipBytes(Integer.BYTES);
+        int chosen = -1;
+        for (int i = 0; i < PROPOSALS; i++) {
+            int proposal = in.readInt();
+            int newest = proposal >> 8 & 0xFF;
+            if (chosen < 0 && (proposal & 0xFF) == MAJOR && newest - (proposal >> 16 & 0xFF) <= MINOR_MAX) {
+                chosen = Math.min(newest, MINOR_MAX);
+            }
+        }
+        minor = chosen;
+        ChannelFuture answer = channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : chosen << 8 | MAJOR));
+        if (chosen < 0) {
+            var _ = answer.addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    /** The decoder would ask for more input after each read without a message, also while the inbox is full. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext handler) {
+        discardSomeReadBytes();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext handler) throws Exception {
+        inbox.abort();
+        super.channelInactive(handler);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+        disconnect();
+    }
+
+    @Override
+    public boolean send(byte[] chunks) {
+        if (!awaitLastWrite()) {
+            return false;
+        }
+        lastWrite = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks));
+        return true;
+    }
+
+    private boolean awaitLastWrite() {
+        if (!lastWrite.isDone()) {
+            var _ = lastWrite.addListener(_ -> wake());
+            Deadline deadline = clock.deadline(context.settings().limits().transfer());
+            lock.lock();
+            try {
+                while (!lastWrite.isDone() && !deadline.passed(clock)) {
+                    var _ = clock.await(lock, written, deadline.left(clock));
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+        if (!lastWrite.isSuccess()) {
+            disconnect();
+        }
+        return lastWrite.isSuccess();
+    }
+
+    private void wake() {
+        lock.lock();
+        try {
+            written.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void idle(long requests, State next) {
+        idleSince = clock.nanos();
+        state = next;
+    }
+
+    @Override
+    public void busy() {
+        if (state != State.ANONYMOUS) {
+            state = State.IN_TRANSACTION;
+        }
+    }
+
+    State state() {
+        return state;
+    }
+
+    long idleSince() {
+        return idleSince;
+    }
+
+    /** Lets the session answer what has arrived, and end. */
+    void drain() {
+        inbox.end();
+    }
+
+    void cancel() {
+        inbox.abort();
+    }
+
+    void disconnect() {
+        var _ = channel.close();
+    }
+
+    @Override
+    public void close() {
+        var _ = awaitLastWrite();
+        disconnect();
+        ended.accept(this);
+    }
+}

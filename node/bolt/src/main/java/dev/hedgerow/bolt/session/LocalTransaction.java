@@ -1,0 +1,288 @@
+package dev.hedgerow.bolt.session;
+
+import java.util.ArrayDeque;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.kernel.Deadline;
+import java.util.Deque;
+import java.time.Duration;
+import dev.hedgerow.kernel.Failure;
+import java.util.HashMap;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.query.QueryStream;
+import dev.hedgerow.cypher.ValueSizes;
+
+import dev.hedgerow.service.CypherUseCases.Database;
+import dev.hedgerow.bolt.session.Session.Context;
+/** A transaction on this node, with the results that its client has not read to their end. */
+final class LocalTransaction implements OpenTransaction {
+    private static final int RESULTS_MAX = 1_000;
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+    private static final long ALL = -1;
+
+    private final Context context;
+    private final Clock clock;
+    private final Wire wire;
+    private final Account account;
+    private final Login login;
+    private final Database database;
+    private final Start start;
+    private final Deadline deadline;
+    private final CypherUseCases.Transaction transaction;
+    private final Map<Long, Result> results = new HashMap<>();
+    private long lastId = -1;
+
+    /** The records that the present {@code PULL} or {@code DISCARD} still wants, or {@link #ALL}. */
+    private long demand;
+    private boolean discards;
+
+    /**
+     * What the first request of a transaction asks for.
+     *
+     * @param principal as it was authenticated for this request
+     */
+    record Start(Principal principal, CypherUseCases.Settings settings, Optional<Duration> timeout, boolean hidesWarnings) {}
+
+    private static final class Result {
+        private final long id;
+        private final String cypher;
+        private final CypherUseCases.Statement statement;
+
+        /** The memory of its parameters and its buffer. */
+        private long bytes;
+
+        /** The rest of its rows, if another statement has begun before they were read. */
+        private @Nullable Deque<List<@Nullable Object>> buffer;
+        private QueryStream.@Nullable Summary summary;
+        private @Nullable HedgerowException failure;
+
+        Result(long id, String cypher, CypherUseCases.Statement statement, long bytes) {
+            this.id = id;
+            this.cypher = cypher;
+            this.statement = statement;
+            this.bytes = bytes;
+        }
+    }
+
+    /** Ends a query whose further rows nobody wants. */
+    private static final class Unwanted extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        /** Whether a {@code DISCARD} waits for the summary. */
+        private final boolean isDiscarded;
+
+        Unwanted(boolean isDiscarded) {
+            super("no more rows are wanted", null, false, false);
+            this.isDiscarded = isDiscarded;
+        }
+    }
+
+    LocalTransaction(Context context, Wire wire, Account account, Login login, Database database, Start start) {
+        this.context = context;
+        this.clock = context.environment().clock();
+        this.wire = wire;
+        this.account = account;
+        this.login = login;
+        this.database = database;
+        this.start = start;
+        this.deadline = clock.deadline(start.timeout().filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0).orElse(TIMEOUT_MAX));
+        this.transaction = context.useCases().cypher().begin(start.principal(), database, start.settings());
+    }
+
+    @Override
+    public Request next() {
+        Request request = wire.next(Link.State.IN_TRANSACTION, deadline.min(clock.deadline(context.settings().limits().idle())));
+        if (request == null) {
+            throw new Expired();
+        }
+        return request;
+    }
+
+    @Override
+    public Link.State handle(Request request) {
+        switch (request.kind()) {
+            case BEGIN -> wire.success(Map.of());
+            case RUN -> run(request);
+            case PULL, DISCARD -> pull(request);
+            case COMMIT -> {
+                transaction.commit(principal(), left());
+                wire.success(bookmark());
+                return Link.State.READY;
+            }
+            case ROLLBACK -> {
+                wire.success(Map.of());
+                return Link.State.READY;
+            }
+            default -> throw new IllegalArgumentException(request.toString());
+        }
+        return start.settings().isAutoCommit() && results.isEmpty() ? Link.State.READY : Link.State.IN_TRANSACTION;
+    }
+
+    private Principal principal() {
+        return context.useCases().accessTokens().caller(login.token());
+    }
+
+    private Duration left() {
+        if (deadline.passed(clock)) {
+            throw Session.timedOut();
+        }
+        return deadline.left(clock);
+    }
+
+    private Map<String, Object> bookmark() {
+        return transaction.committed().map(commit -> Map.<String, Object>of("bookmark", Bookmarks.of(database, commit))).orElse(Map.of());
+    }
+
+    private void run(Request request) {
+        if (results.size() == RESULTS_MAX) {
+            throw HedgerowException.of(Failure.LIMIT_EXCEEDED, "A transaction has at most %,d open results. Read or discard some.".formatted(RESULTS_MAX));
+        }
+        long begun = clock.nanos();
+        String cypher = Options.typed(request.fields().getFirst(), String.class, "the query");
+        Principal principal = start.settings().isAutoCommit() ? start.principal() : principal();
+        CypherUseCases.Statement statement = transaction.run(principal, cypher, Options.of(request.fields().get(1), "the parameters").entries(), left());
+        wire.keep();
+        lastId++;
+        results.put(lastId, new Result(lastId, cypher, statement, request.bytes()));
+        wire.success(Map.of("fields", statement.stream().columns(), "t_first", (clock.nanos() - begun) / 1_000_000, "qid", lastId));
+    }
+
+    private Result target(Request request) {
+        long id = request.options().integer("qid").filter(given -> given != -1).orElse(lastId);
+        Result result = results.get(id);
+        if (result == null) {
+            throw Status.violation("The transaction has no open result with the id " + id);
+        }
+        return result;
+    }
+
+    private void want(Request request) {
+        demand = request.options().integer("n").filter(n -> n > 0 || n == ALL).orElseThrow(() -> Status.violation("'n' of %s is positive, or -1 for all".formatted(request)));
+        discards = request.kind() == Request.Kind.DISCARD;
+    }
+
+    private void pull(Request request) {
+        Result result = target(request);
+        want(request);
+        Deque<List<@Nullable Object>> buffer = result.buffer;
+        if (buffer == null) {
+            execute(result);
+            return;
+        }
+        var _ = principal();
+        while (demand != 0 && !buffer.isEmpty()) {
+            send(buffer.remove());
+        }
+        if (!buffer.isEmpty()) {
+            wire.success(Map.of("has_more", true));
+        } else if (result.failure != null) {
+            throw result.failure;
+        } else {
+            finish(result);
+        }
+    }
+
+    private void execute(Result result) {
+        try {
+            result.summary = result.statement.stream().run(rows -> rows.forEach(row -> offer(result, row)));
+        } catch (Unwanted unwanted) {
+            if (!unwanted.isDiscarded) {
+                remove(result);
+                return;
+            }
+        } catch (HedgerowException e) {
+            if (result.buffer == null) {
+                throw e;
+            }
+            result.failure = e;
+        }
+        if (result.buffer == null) {
+            finish(result);
+        }
+    }
+
+    private void offer(Result result, List<@Nullable Object> row) {
+        if (result.buffer == null && demand == 0) {
+            awaitDemand(result);
+        }
+        QueryStream stream = result.statement.stream();
+        if (result.buffer != null) {
+            long bytes = ValueSizes.of(row);
+            account.take(bytes);
+            result.bytes += bytes;
+            result.buffer.add(row);
+        } else if (discards && demand == ALL && stream.type() == PreparedQuery.Type.READ && !stream.isProfiled()) {
+            throw new Unwanted(true);
+        } else {
+            send(row);
+        }
+    }
+
+    private void send(List<@Nullable Object> row) {
+        if (!discards) {
+            wire.record(row);
+        }
+        demand -= demand == ALL ? 0 : 1;
+    }
+
+    /** There is a further row, and the client has all that it has asked for. */
+    private void awaitDemand(Result result) {
+        wire.success(Map.of("has_more", true));
+        Request next = next();
+        boolean pulls = next.kind() == Request.Kind.PULL || next.kind() == Request.Kind.DISCARD;
+        if (pulls && !wire.isInterrupted() && target(next).equals(result)) {
+            // a long result ends with its token
+            var _ = principal();
+            want(next);
+            return;
+        }
+        wire.putBack(next);
+        if (wire.isInterrupted() || start.settings().isAutoCommit() || !(pulls || next.kind() == Request.Kind.RUN)) {
+            throw new Unwanted(false);
+        }
+        result.buffer = new ArrayDeque<>();
+    }
+
+    private void finish(Result result) {
+        QueryStream stream = result.statement.stream();
+        var metadata = new LinkedHashMap<String, Object>();
+        metadata.put("type", Summaries.type(stream.type()));
+        metadata.put("db", database.name());
+        QueryStream.Summary summary = result.summary;
+        metadata.put("t_last", summary == null ? 0 : (long) summary.milliseconds());
+        if (summary != null) {
+            Map<String, Object> statistics = Summaries.statistics(summary.counters(), result.statement.applied());
+            if (!statistics.isEmpty()) {
+                metadata.put("stats", statistics);
+            }
+            if (!summary.plan().isEmpty()) {
+                metadata.put(stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
+            }
+        }
+        List<PreparedQuery.Warning> warnings = start.hidesWarnings() ? List.of() : stream.warnings();
+        if (!warnings.isEmpty()) {
+            metadata.put("notifications", warnings.stream().map(each -> Summaries.notification(each, result.cypher)).toList());
+        }
+        metadata.putAll(bookmark());
+        remove(result);
+        wire.success(metadata);
+    }
+
+    private void remove(Result result) {
+        results.remove(result.id);
+        account.give(result.bytes);
+    }
+
+    @Override
+    public void close() {
+        transaction.close();
+        List.copyOf(results.values()).forEach(this::remove);
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Starts the Bolt port of a node, with the quotas of REST and with metrics.
+ */
+@NullMarked
+package dev.hedgerow.server.bolt;
+
+import org.jspecify.annotations.NullMarked;
