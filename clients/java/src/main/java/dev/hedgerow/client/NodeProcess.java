@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeProcess implements AutoCloseable {
     private static final String LISTENING = "hedgerow: listening on ";
     private static final String BOLT = "hedgerow: Bolt at ";
- private static final String DYNAMODB = "hedgerow: DynamoDB at ";
+    private static final String DYNAMODB = "hedgerow: DynamoDB at ";
     private static final String CONSOLE = "hedgerow: console at ";
     private static final Duration START_MAX = Duration.ofMinutes(4);
     private static final Duration STOP_MAX = Duration.ofSeconds(45);
@@ -128,7 +128,10 @@ public class NodeProcess implements AutoCloseable {
     /** Starts the process and does not wait until it listens. */
     public Process begin() {
         // several nodes run on one machine; a later flag replaces this one
- Process started = launch(List.of("up", "--port", Integer.toString(port), "--bolt-port", "off"), flags);
+        Process started =
+                launch(
+                        List.of("up", "--port", Integer.toString(port), "--bolt-port", "off"),
+                        flags);
         process = started;
         return started;
     }
@@ -231,10 +234,13 @@ public class NodeProcess implements AutoCloseable {
 
     /** The address of the DynamoDB API since the last start; empty if it is off. */
     public Optional<String> dynamodb() {
-        return announced(DYNAMODB).map(text -> text.split(",", 2)[0]); }
+        return announced(DYNAMODB).map(text -> text.split(",", 2)[0]);
+    }
 
     /** The URL of its Bolt port; empty if it has none. */
-    public Optional<String> bolt() { return announced(BOLT).map(text -> text.split(",", 2)[0]); }
+    public Optional<String> bolt() {
+        return announced(BOLT).map(text -> text.split(",", 2)[0]);
+    }
 
     /** The link that signs a browser in to the console once. */
     public Optional<String> consoleLink() {

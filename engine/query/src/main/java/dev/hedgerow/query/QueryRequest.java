@@ -1,8 +1,7 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.query.slow.QueryText;
-
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.slow.QueryText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -54,7 +53,9 @@ public record QueryRequest(
     }
 
     /** The text on one line, with {@code ?} for each number and string, which can be private. */
-    public String withoutValues() { return QueryText.withoutValues(cypher); }
+    public String withoutValues() {
+        return QueryText.withoutValues(cypher);
+    }
 
     /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {

@@ -2,7 +2,10 @@ package dev.hedgerow.bolt;
 
 import dev.hedgerow.service.Principal;
 
-/** The quotas of requests and of the memory for their bodies, which Bolt shares with the other ports. */
+/**
+ * The quotas of requests and of the memory for their bodies, which Bolt shares with the other
+ * ports.
+ */
 @FunctionalInterface
 public interface Admission {
     /**

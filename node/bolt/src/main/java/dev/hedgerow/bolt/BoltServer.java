@@ -1,18 +1,18 @@
 package dev.hedgerow.bolt;
 
-import dev.hedgerow.cluster.Cluster;
-import java.time.Duration;
-import dev.hedgerow.kernel.Environment;
-import java.net.InetSocketAddress;
 import dev.hedgerow.bolt.cluster.Members;
-import java.util.Optional;
-import java.util.function.Supplier;
 import dev.hedgerow.bolt.cluster.Tunnels;
-import dev.hedgerow.service.UseCases;
-
 import dev.hedgerow.bolt.net.NettyServer;
 import dev.hedgerow.bolt.session.Session;
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.service.UseCases;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+
 /** Serves Bolt on one port. */
 public final class BoltServer implements AutoCloseable {
     private final NettyServer server;
@@ -24,7 +24,11 @@ public final class BoltServer implements AutoCloseable {
      * @param tls for each new connection; empty for connections in clear text
      * @param version of this build
      */
-    public record Settings(InetSocketAddress address, Optional<Supplier<SSLContext>> tls, BoltLimits limits, String version) {}
+    public record Settings(
+            InetSocketAddress address,
+            Optional<Supplier<SSLContext>> tls,
+            BoltLimits limits,
+            String version) {}
 
     /** Receives the outcome of each request, for metrics. */
     @FunctionalInterface
@@ -48,11 +52,18 @@ public final class BoltServer implements AutoCloseable {
      * @param cluster empty if the node runs alone
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_CONFIGURATION if the port is in use
      */
-    public static BoltServer start(Settings settings, UseCases useCases, Optional<Cluster> cluster, Admission admission, Observer observer, Environment environment) {
+    public static BoltServer start(
+            Settings settings,
+            UseCases useCases,
+            Optional<Cluster> cluster,
+            Admission admission,
+            Observer observer,
+            Environment environment) {
         NettyServer server = NettyServer.bind(settings, environment);
         var address = new InetSocketAddress(settings.address().getAddress(), server.port());
         Optional<Members> members = cluster.map(each -> new Members(each, address, environment));
-        var context = new Session.Context(useCases, admission, observer, members, settings, environment);
+        var context =
+                new Session.Context(useCases, admission, observer, members, settings, environment);
         server.accept(context);
         return new BoltServer(server, cluster.map(each -> new Tunnels(each.peers(), context)));
     }
@@ -66,7 +77,10 @@ public final class BoltServer implements AutoCloseable {
         return server.connections();
     }
 
-    /** Accepts no more connections, answers the requests that have arrived, and rolls back open transactions. */
+    /**
+     * Accepts no more connections, answers the requests that have arrived, and rolls back open
+     * transactions.
+     */
     @Override
     public void close() {
         tunnels.ifPresent(Tunnels::close);

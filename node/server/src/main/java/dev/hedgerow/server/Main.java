@@ -1,16 +1,15 @@
 package dev.hedgerow.server;
 
-import dev.hedgerow.server.bolt.BoltEndpoint;
-import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.bolt.BoltServer;
-
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
@@ -68,8 +67,9 @@ public final class Main {
     private final AtomicReference<Optional<Node>> node = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<DynamoDbEndpoint>> tables =
             new AtomicReference<>(Optional.empty());
-    private final AtomicReference<Optional<BoltServer>> bolt = new AtomicReference<>(Optional.empty());
- private final Instant startedAt;
+    private final AtomicReference<Optional<BoltServer>> bolt =
+            new AtomicReference<>(Optional.empty());
+    private final Instant startedAt;
 
     private Main(NodeConfiguration configuration, Environment world) {
         this.configuration = configuration;
@@ -208,8 +208,13 @@ public final class Main {
                             .listening()
                             .dynamodb()
                             .map(requested -> open(requested, started, tls, meters)));
-            bolt.set(configuration.listening().bolt().flatMap(requested -> open(requested, started, tls, meters)));
- Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
+            bolt.set(
+                    configuration
+                            .listening()
+                            .bolt()
+                            .flatMap(requested -> open(requested, started, tls, meters)));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
             restContext.open(started.useCases(), started.id());
             started.measure(meters, configuration.data(), world);
             started.warmUp(world);
@@ -226,7 +231,16 @@ public final class Main {
     private void printAddresses(NodeFiles files, String url) {
         System.out.println("hedgerow: data in " + configuration.data());
         System.out.println("hedgerow: the administrator's token is in " + files.tokenFile());
-        bolt.get().ifPresent(server -> System.out.println("hedgerow: Bolt at %s://%s:%d, with a token as the password".formatted(configuration.listening().tls().isPresent() ? "bolt+s" : "bolt", configuration.bind(), server.port())));
+        bolt.get()
+                .ifPresent(server ->
+                        System.out.println(
+                                "hedgerow: Bolt at %s://%s:%d, with a token as the password"
+                                        .formatted(
+                                                configuration.listening().tls().isPresent()
+                                                        ? "bolt+s"
+                                                        : "bolt",
+                                                configuration.bind(),
+                                                server.port())));
         tables.get()
                 .ifPresent(port ->
                         System.out.println(
@@ -286,10 +300,26 @@ public final class Main {
     }
 
     /** Empty if the default port is taken, for example by Neo4j or by another node. */
-    private Optional<BoltServer> open(NodeConfiguration.Bolt requested, Node started, Optional<NodeTls> tls, PrometheusMeterRegistry meters) {
-        var settings = new BoltServer.Settings(new InetSocketAddress(configuration.bind(), requested.port()), tls.map(Function.identity()), BoltLimits.DEFAULT, buildVersion());
+    private Optional<BoltServer> open(
+            NodeConfiguration.Bolt requested,
+            Node started,
+            Optional<NodeTls> tls,
+            PrometheusMeterRegistry meters) {
+        var settings =
+                new BoltServer.Settings(
+                        new InetSocketAddress(configuration.bind(), requested.port()),
+                        tls.map(Function.identity()),
+                        BoltLimits.DEFAULT,
+                        buildVersion());
         try {
-            return Optional.of(BoltEndpoint.open(settings, started, restContext, LIMITS.bodies().memoryMax(), meters, world));
+            return Optional.of(
+                    BoltEndpoint.open(
+                            settings,
+                            started,
+                            restContext,
+                            LIMITS.bodies().memoryMax(),
+                            meters,
+                            world));
         } catch (HedgerowException e) {
             if (requested.isRequired() || e.failure() != Failure.INVALID_CONFIGURATION) {
                 throw e;
@@ -375,7 +405,9 @@ public final class Main {
     private void stop(HttpServer httpServer, Node node, NodeFiles files, CountDownLatch stopped) {
         try {
             node.stepDown();
-            bolt.get().ifPresent(BoltServer::close); httpServer.close(); tables.get().ifPresent(DynamoDbEndpoint::close);
+            bolt.get().ifPresent(BoltServer::close);
+            httpServer.close();
+            tables.get().ifPresent(DynamoDbEndpoint::close);
             node.close();
             files.withdraw();
         } finally {

@@ -1,21 +1,13 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.kernel.CommitTimestamp;
-import java.time.Duration;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.cypher.SchemaRule;
-
-import dev.hedgerow.service.session.SessionTransaction;
-import dev.hedgerow.service.session.Databases;
-import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
@@ -28,15 +20,20 @@ import dev.hedgerow.query.SlowQueryLog;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.session.Commands;
+import dev.hedgerow.service.session.Databases;
+import dev.hedgerow.service.session.SessionTransaction;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Runs queries and the transactions of sessions, lists queries, and cancels them. */
 public final class CypherUseCases {
-    
 
     private final Authorizer authorizer;
     private final Queries queries;
@@ -47,8 +44,14 @@ public final class CypherUseCases {
     private final Databases databases;
     private final ServiceDependencies serviceDependencies;
 
-    CypherUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer, Databases databases, Commands commands) {
-        this.serviceDependencies = serviceDependencies; this.databases = databases; this.commands = commands;
+    CypherUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            Databases databases,
+            Commands commands) {
+        this.serviceDependencies = serviceDependencies;
+        this.databases = databases;
+        this.commands = commands;
         this.authorizer = authorizer;
         this.queries = serviceDependencies.queries();
         this.store = serviceDependencies.store();
@@ -86,16 +89,26 @@ public final class CypherUseCases {
                     var _ = authorizer.commit(principal, "write with Cypher", graph, branch);
                     return new WriteAccess.Author(
                             principal.actor(),
-                            request.message().orElseGet(() -> SessionTransaction.shortened(request.query().cypher())),
+                            request.message()
+                                    .orElseGet(() ->
+                                            SessionTransaction.shortened(request.query().cypher())),
                             principal
                                     .own(request.key())
                                     .map(text -> new IdempotencyKey(text, clock.instant())));
                 };
-        QueryAnswer answer = queries.run(open, past(open, address), request.query().chargedTo(principal.account()), access);
-        answer.command().ifPresent(command -> {
-            boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
-            var _ = commands.execute(new Commands.Call(principal, open, address, mayWrite), command);
-        });
+        QueryAnswer answer =
+                queries.run(
+                        open,
+                        past(open, address),
+                        request.query().chargedTo(principal.account()),
+                        access);
+        answer.command()
+                .ifPresent(command -> {
+                    boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
+                    var _ =
+                            commands.execute(
+                                    new Commands.Call(principal, open, address, mayWrite), command);
+                });
         return new QueryResponse(open.entry().name(), request.at(), answer);
     }
 
@@ -107,10 +120,12 @@ public final class CypherUseCases {
     public record Database(String name, Graph graph, ViewAddress at) {}
 
     /**
-     * Resolves the database of a session. Its name is an address: {@code graph}, {@code graph@branch}, {@code graph@co_…} or {@code graph@TIME}.
+     * Resolves the database of a session. Its name is an address: {@code graph}, {@code
+     * graph@branch}, {@code graph@co_…} or {@code graph@TIME}.
      *
-     * <p>No name, and {@code neo4j}, mean the home database: the user's name as an address. For the user {@code neo4j} that is the only graph of the
-     * token, or else the open graph {@code neo4j}, which is created at its first use.
+     * <p>No name, and {@code neo4j}, mean the home database: the user's name as an address. For the
+     * user {@code neo4j} that is the only graph of the token, or else the open graph {@code neo4j},
+     * which is created at its first use.
      *
      * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
      */
@@ -123,10 +138,17 @@ public final class CypherUseCases {
      * The settings of a transaction.
      *
      * @param message of its commit; if empty, its first statement that writes, without values
-     * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the head.
+     * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the
+     *     head.
      * @param cancellation ends its running statement, and all later ones
      */
-    public record Settings(boolean isAutoCommit, boolean isReadOnly, boolean isSerializable, Optional<String> message, Optional<CommitTimestamp> minCommit, Cancellation cancellation) {}
+    public record Settings(
+            boolean isAutoCommit,
+            boolean isReadOnly,
+            boolean isSerializable,
+            Optional<String> message,
+            Optional<CommitTimestamp> minCommit,
+            Cancellation cancellation) {}
 
     /**
      * A statement of a transaction.
@@ -135,15 +157,23 @@ public final class CypherUseCases {
      */
     public record Statement(QueryStream stream, Optional<SchemaRule.Command> applied) {}
 
-    /** A {@link GraphTransaction} with the checks of {@link #query} for each statement, and for its commit. After a failure, it can only be closed. */
+    /**
+     * A {@link GraphTransaction} with the checks of {@link #query} for each statement, and for its
+     * commit. After a failure, it can only be closed.
+     */
     public interface Transaction extends AutoCloseable {
         /**
-         * Begins a statement. A command in an explicit transaction is checked now, and executed by the commit.
+         * Begins a statement. A command in an explicit transaction is checked now, and executed by
+         * the commit.
          *
          * @param principal as it is authenticated now
          * @param timeout at most a day, until its last row is read
          */
-        Statement run(Principal principal, String cypher, Map<String, @Nullable Object> parameters, Duration timeout);
+        Statement run(
+                Principal principal,
+                String cypher,
+                Map<String, @Nullable Object> parameters,
+                Duration timeout);
 
         /** Commits an explicit transaction. */
         void commit(Principal principal, Duration timeout);
@@ -157,7 +187,8 @@ public final class CypherUseCases {
 
     /** Begins a transaction on a database of the caller. */
     public Transaction begin(Principal principal, Database database, Settings settings) {
-        return new SessionTransaction(serviceDependencies, authorizer, commands, database, settings, principal.account());
+        return new SessionTransaction(
+                serviceDependencies, authorizer, commands, database, settings, principal.account());
     }
 
     /** A later commit does not contain one that a restore has dropped. */

@@ -1,7 +1,5 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.service.session.Databases;
-import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Fleet;
@@ -24,6 +22,8 @@ import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.service.review.Checks;
+import dev.hedgerow.service.session.Commands;
+import dev.hedgerow.service.session.Databases;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +84,9 @@ public final class UseCases {
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
         var databases = new Databases(authorizer, graphs, branches);
-        cypher = new CypherUseCases(parts, authorizer, databases, new Commands(databases));
+        cypher =
+                new CypherUseCases(
+                        parts, authorizer, databases, new Commands(databases, changeRule));
         releases = new ReleaseUseCases(parts, authorizer, once, checks);
         operations =
                 new OperationUseCases(

@@ -1,8 +1,8 @@
 package dev.hedgerow.cluster;
 
-import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.cluster.MemberRequests.Kind;
 import dev.hedgerow.cluster.tls.Pem;
+import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -188,7 +188,9 @@ public final class Cluster {
     }
 
     /** Requests to the other members, over connections with certificates of the cluster. */
-    public PeerTransport peers() { return requests().log().transport(); }
+    public PeerTransport peers() {
+        return requests().log().transport();
+    }
 
     /** The Raft groups, in the order of their numbers. */
     public List<GroupStatus> groups() {

@@ -1,26 +1,26 @@
 package dev.hedgerow.bolt.cluster;
 
-import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.bolt.session.Login;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
-import java.util.Comparator;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import java.net.InetSocketAddress;
 import dev.hedgerow.kernel.InstanceId;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
-import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 
-import dev.hedgerow.bolt.session.Login;
 /** The members that serve Bolt now, as the leader hears them. Thread-safe. */
 public final class Members {
     private static final String SERVICE = "bolt-address";
@@ -41,10 +41,14 @@ public final class Members {
      */
     public record Table(String writer, List<String> all) {}
 
-    /** @param addresses by the id of the member */
+    /**
+     * @param addresses by the id of the member
+     */
     private record Known(Map<String, String> addresses, Deadline validity) {}
 
-    /** @param own where this member listens */
+    /**
+     * @param own where this member listens
+     */
     public Members(Cluster cluster, InetSocketAddress own, Environment environment) {
         this.cluster = cluster;
         this.own = own;
@@ -58,26 +62,49 @@ public final class Members {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** Without a host if it listens at all addresses. Then the host of its cluster address is used. */
+    /**
+     * Without a host if it listens at all addresses. Then the host of its cluster address is used.
+     */
     private String announcement() {
-        return own.getAddress().isAnyLocalAddress() ? ":" + own.getPort() : address(own.getAddress().getHostAddress(), own.getPort());
+        return own.getAddress().isAnyLocalAddress()
+                ? ":" + own.getPort()
+                : address(own.getAddress().getHostAddress(), own.getPort());
     }
 
-    /** @throws HedgerowException UNAVAILABLE if this member reaches no leader */
+    /**
+     * @throws HedgerowException UNAVAILABLE if this member reaches no leader
+     */
     public Table table(GraphId graph) {
         Map<String, String> addresses = addresses();
-        String writer = writer(addresses, graph).map(addresses::get).orElseThrow(() -> HedgerowException.of(Failure.UNAVAILABLE, "This member does not know the live members of its cluster. Try again."));
+        String writer =
+                writer(addresses, graph)
+                        .map(addresses::get)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.UNAVAILABLE,
+                                        "This member does not know the live members of its cluster. Try again."));
         return new Table(writer, List.copyOf(addresses.values()));
     }
 
     /** A tunnel to the writer of a graph. Empty if that is this member, or does not answer. */
     public Optional<Tunnel> toWriter(GraphId graph, Login login) {
-        return writer(addresses(), graph).map(InstanceId::new).filter(writer -> !writer.equals(cluster.self())).flatMap(writer -> Tunnel.open(cluster.peers(), writer, login, environment));
+        return writer(addresses(), graph)
+                .map(InstanceId::new)
+                .filter(writer -> !writer.equals(cluster.self()))
+                .flatMap(writer -> Tunnel.open(cluster.peers(), writer, login, environment));
     }
 
-    /** Rendezvous hashing (Thaler and Ravishankar, ToN 1998): a member that comes or goes moves only its own graphs. */
+    /**
+     * Rendezvous hashing (Thaler and Ravishankar, ToN 1998): a member that comes or goes moves only
+     * its own graphs.
+     */
     private static Optional<String> writer(Map<String, String> addresses, GraphId graph) {
-        return addresses.keySet().stream().max(Comparator.comparing(member -> UUID.nameUUIDFromBytes((member + graph.value()).getBytes(StandardCharsets.UTF_8))));
+        return addresses.keySet().stream()
+                .max(
+                        Comparator.comparing(member ->
+                                UUID.nameUUIDFromBytes(
+                                        (member + graph.value())
+                                                .getBytes(StandardCharsets.UTF_8))));
     }
 
     /** One caller asks again, and the others go on with the last answer if there is one. */
@@ -104,7 +131,11 @@ public final class Members {
             for (ClusterMember member : cluster.members()) {
                 if (member.silentMillis().orElse(0L) <= SILENCE_MAX_MILLIS) {
                     String host = member.address().substring(0, member.address().lastIndexOf(':'));
-                    announcement(new InstanceId(member.node())).ifPresent(text -> addresses.put(member.node(), text.startsWith(":") ? host + text : text));
+                    announcement(new InstanceId(member.node()))
+                            .ifPresent(text ->
+                                    addresses.put(
+                                            member.node(),
+                                            text.startsWith(":") ? host + text : text));
                 }
             }
         } catch (HedgerowException _) {
@@ -116,7 +147,13 @@ public final class Members {
     /** Empty for a member that runs without Bolt, or has just failed. */
     private Optional<String> announcement(InstanceId member) {
         try {
-            return Optional.of(member.equals(cluster.self()) ? announcement() : new String(cluster.peers().request(member, SERVICE, new byte[0], REQUEST_MAX), StandardCharsets.UTF_8));
+            return Optional.of(
+                    member.equals(cluster.self())
+                            ? announcement()
+                            : new String(
+                                    cluster.peers()
+                                            .request(member, SERVICE, new byte[0], REQUEST_MAX),
+                                    StandardCharsets.UTF_8));
         } catch (HedgerowException _) {
             return Optional.empty();
         }

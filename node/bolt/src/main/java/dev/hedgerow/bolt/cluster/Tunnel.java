@@ -1,21 +1,24 @@
 package dev.hedgerow.bolt.cluster;
 
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
-import java.time.Duration;
+import dev.hedgerow.bolt.cluster.TunnelRequest.Operation;
+import dev.hedgerow.bolt.session.Link;
+import dev.hedgerow.bolt.session.Login;
+import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.bolt.session.Login;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-import dev.hedgerow.consensus.PeerTransport;
-import dev.hedgerow.bolt.session.Link;
-import dev.hedgerow.bolt.cluster.TunnelRequest.Operation;
-/** The near end of a tunnel: it runs one transaction in a session on another member. One thread uses it. */
+/**
+ * The near end of a tunnel: it runs one transaction in a session on another member. One thread uses
+ * it.
+ */
 public final class Tunnel implements AutoCloseable {
     /** How often an idle tunnel has to be {@linkplain #keepAlive kept alive}. */
     public static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
@@ -37,7 +40,8 @@ public final class Tunnel implements AutoCloseable {
     }
 
     /** Empty if the member does not answer. */
-    static Optional<Tunnel> open(PeerTransport peers, InstanceId member, Login login, Environment environment) {
+    static Optional<Tunnel> open(
+            PeerTransport peers, InstanceId member, Login login, Environment environment) {
         var tunnel = new Tunnel(peers, member, environment.random().nextLong());
         try {
             var _ = tunnel.request(Operation.OPEN, TunnelRequest.encode(login));
@@ -50,7 +54,11 @@ public final class Tunnel implements AutoCloseable {
     private byte[] request(Operation operation, byte[] body) {
         String service = operation == Operation.POLL ? TunnelRequest.POLL : TunnelRequest.SEND;
         try {
-            return peers.request(member, service, new TunnelRequest(operation, id, ++sequence, body).encode(), REQUEST_MAX);
+            return peers.request(
+                    member,
+                    service,
+                    new TunnelRequest(operation, id, ++sequence, body).encode(),
+                    REQUEST_MAX);
         } catch (HedgerowException e) {
             // the other end notices the silence
             hasEnded = true;
@@ -65,7 +73,8 @@ public final class Tunnel implements AutoCloseable {
      * @return the state of the other session
      * @throws HedgerowException UNAVAILABLE; CANCELLED
      */
-    public Link.State exchange(byte[] message, Consumer<byte[]> responses, BooleanSupplier isCancelled) {
+    public Link.State exchange(
+            byte[] message, Consumer<byte[]> responses, BooleanSupplier isCancelled) {
         if (hasEnded) {
             throw HedgerowException.of(Failure.UNAVAILABLE, "%s was silent".formatted(member));
         }
@@ -73,7 +82,8 @@ public final class Tunnel implements AutoCloseable {
         for (; message.length - at > PART_BYTES; at += PART_BYTES) {
             var _ = request(Operation.PART, Arrays.copyOfRange(message, at, at + PART_BYTES));
         }
-        byte[] reply = request(Operation.LAST_PART, Arrays.copyOfRange(message, at, message.length));
+        byte[] reply =
+                request(Operation.LAST_PART, Arrays.copyOfRange(message, at, message.length));
         for (relay(reply, responses); reply[0] == TunnelRequest.BUSY; relay(reply, responses)) {
             if (isCancelled.getAsBoolean()) {
                 throw HedgerowException.of(Failure.CANCELLED, "The query was cancelled.");
@@ -81,7 +91,9 @@ public final class Tunnel implements AutoCloseable {
             reply = request(Operation.POLL, new byte[0]);
         }
         hasEnded = reply[0] != TunnelRequest.IN_TRANSACTION;
-        return !hasEnded ? Link.State.IN_TRANSACTION : reply[0] == TunnelRequest.READY ? Link.State.READY : Link.State.FAILED;
+        return !hasEnded
+                ? Link.State.IN_TRANSACTION
+                : reply[0] == TunnelRequest.READY ? Link.State.READY : Link.State.FAILED;
     }
 
     private void relay(byte[] reply, Consumer<byte[]> responses) {
@@ -102,7 +114,9 @@ public final class Tunnel implements AutoCloseable {
         return isInMessage;
     }
 
-    /** Tells the other end that this member is alive. A failure is reported by the next exchange. */
+    /**
+     * Tells the other end that this member is alive. A failure is reported by the next exchange.
+     */
     public void keepAlive() {
         tell(Operation.POLL);
     }

@@ -1,9 +1,9 @@
 package dev.hedgerow.bolt.cluster;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
 import dev.hedgerow.bolt.session.Login;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
@@ -13,12 +13,18 @@ import java.util.stream.Stream;
  * @param body a login, or the next part of a message
  */
 record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] body) {
-    /** Requests that carry messages. The transport has a limit for each service, so statements that wait for locks do not delay the holder's commit. */
+    /**
+     * Requests that carry messages. The transport has a limit for each service, so statements that
+     * wait for locks do not delay the holder's commit.
+     */
     static final String SEND = "bolt-send";
 
     static final String POLL = "bolt-poll";
 
-    /** The first byte of a reply while the session works. The other three tell its state when it has answered. */
+    /**
+     * The first byte of a reply while the session works. The other three tell its state when it has
+     * answered.
+     */
     static final byte BUSY = 0;
 
     static final byte READY = 1;
@@ -28,7 +34,11 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
     private static final int HEADER = 1 + 2 * Long.BYTES;
 
     enum Operation {
-        OPEN('O'), PART('P'), LAST_PART('L'), POLL('?'), CLOSE('C');
+        OPEN('O'),
+        PART('P'),
+        LAST_PART('L'),
+        POLL('?'),
+        CLOSE('C');
 
         private final byte code;
 
@@ -38,19 +48,33 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
     }
 
     byte[] encode() {
-        return ByteBuffer.allocate(HEADER + body.length).put(operation.code).putLong(tunnel).putLong(sequence).put(body).array();
+        return ByteBuffer.allocate(HEADER + body.length)
+                .put(operation.code)
+                .putLong(tunnel)
+                .putLong(sequence)
+                .put(body)
+                .array();
     }
 
     static TunnelRequest decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         byte code = in.get();
-        Operation operation = Stream.of(Operation.values()).filter(each -> each.code == code).findFirst().orElseThrow();
-        return new TunnelRequest(operation, in.getLong(), in.getLong(), Arrays.copyOfRange(bytes, HEADER, bytes.length));
+        Operation operation =
+                Stream.of(Operation.values())
+                        .filter(each -> each.code == code)
+                        .findFirst()
+                        .orElseThrow();
+        return new TunnelRequest(
+                operation,
+                in.getLong(),
+                in.getLong(),
+                Arrays.copyOfRange(bytes, HEADER, bytes.length));
     }
 
     /** A token has no line break. */
     static byte[] encode(Login login) {
-        return (login.hidesWarnings() + "\n" + login.token() + "\n" + login.user()).getBytes(StandardCharsets.UTF_8);
+        return (login.hidesWarnings() + "\n" + login.token() + "\n" + login.user())
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     Login login() {

@@ -1,26 +1,31 @@
 package dev.hedgerow.bolt.cluster;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import dev.hedgerow.kernel.Clock;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.bolt.session.Inbox;
-import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
-
-import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Session;
+import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
-/** The far ends of tunnels: sessions for the transactions that other members forward. Each ends with its transaction, or when its member is silent. */
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The far ends of tunnels: sessions for the transactions that other members forward. Each ends with
+ * its transaction, or when its member is silent.
+ */
 public final class Tunnels {
     private static final Duration SILENCE_MAX = Tunnel.KEEP_ALIVE.multipliedBy(5);
 
-    /** How long a reply waits for the session. Members have few requests in flight to each other. */
+    /**
+     * How long a reply waits for the session. Members have few requests in flight to each other.
+     */
     private static final Duration REPLY_WAIT = Duration.ofMillis(25);
 
     private static final int OUTPUT_MAX = 128 << 10;
@@ -35,19 +40,37 @@ public final class Tunnels {
         this.clock = context.environment().clock();
         peers.serve(TunnelRequest.SEND, (_, request) -> answer(TunnelRequest.decode(request)));
         peers.serve(TunnelRequest.POLL, (_, request) -> answer(TunnelRequest.decode(request)));
-        var _ = context.environment().threads().start("bolt-tunnels", () -> {
-            while (!isClosed) {
-                clock.sleep(Duration.ofSeconds(1));
-                ends.values().stream().filter(End::isSilent).forEach(End::remove);
-            }
-        });
+        var _ =
+                context.environment()
+                        .threads()
+                        .start(
+                                "bolt-tunnels",
+                                () -> {
+                                    while (!isClosed) {
+                                        clock.sleep(Duration.ofSeconds(1));
+                                        ends.values().stream()
+                                                .filter(End::isSilent)
+                                                .forEach(End::remove);
+                                    }
+                                });
     }
 
     private byte[] answer(TunnelRequest request) {
-        if (request.operation() == TunnelRequest.Operation.OPEN && !isClosed && ends.size() < context.settings().limits().connections()) {
+        if (request.operation() == TunnelRequest.Operation.OPEN
+                && !isClosed
+                && ends.size() < context.settings().limits().connections()) {
             var fresh = new End(request.tunnel());
             if (ends.putIfAbsent(request.tunnel(), fresh) == null) {
-                var _ = context.environment().threads().start("bolt", new Session(context, fresh.inbox, fresh, new Session.Client.Member(request.login())));
+                var _ =
+                        context.environment()
+                                .threads()
+                                .start(
+                                        "bolt",
+                                        new Session(
+                                                context,
+                                                fresh.inbox,
+                                                fresh,
+                                                new Session.Client.Member(request.login())));
             }
         }
         End end = ends.get(request.tunnel());
@@ -61,7 +84,9 @@ public final class Tunnels {
         return HedgerowException.of(Failure.UNAVAILABLE, "it does not have the transaction");
     }
 
-    /** Takes no more transactions, and lets those that are open answer the requests that they have. */
+    /**
+     * Takes no more transactions, and lets those that are open answer the requests that they have.
+     */
     public void close() {
         isClosed = true;
         ends.values().forEach(end -> end.inbox.end());
@@ -77,6 +102,7 @@ public final class Tunnels {
 
         /** The near end sends one message at a time, and has accounted for it. */
         private final Inbox inbox = new Inbox(clock, _ -> {});
+
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition changed = lock.newCondition();
         private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -140,7 +166,10 @@ public final class Tunnels {
 
         private byte[] reply(boolean takesOutput) {
             Deadline deadline = clock.deadline(REPLY_WAIT);
-            while (state == TunnelRequest.BUSY && !hasEnded && output.size() < OUTPUT_MAX && !deadline.passed(clock)) {
+            while (state == TunnelRequest.BUSY
+                    && !hasEnded
+                    && output.size() < OUTPUT_MAX
+                    && !deadline.passed(clock)) {
                 var _ = clock.await(lock, changed, deadline.left(clock));
             }
             if (!takesOutput) {
@@ -151,7 +180,11 @@ public final class Tunnels {
                 throw gone();
             }
             byte told = hasEnded && state == TunnelRequest.BUSY ? TunnelRequest.FAILED : state;
-            byte[] reply = ByteBuffer.allocate(1 + output.size()).put(told).put(output.toByteArray()).array();
+            byte[] reply =
+                    ByteBuffer.allocate(1 + output.size())
+                            .put(told)
+                            .put(output.toByteArray())
+                            .array();
             output.reset();
             changed.signalAll();
             if (told == TunnelRequest.READY || told == TunnelRequest.FAILED) {
@@ -179,11 +212,12 @@ public final class Tunnels {
         public void idle(long requests, State next) {
             change(() -> {
                 if (requests == messages && requests > 0) {
-                    state = switch (next) {
-                        case READY -> TunnelRequest.READY;
-                        case IN_TRANSACTION -> TunnelRequest.IN_TRANSACTION;
-                        case FAILED, ANONYMOUS -> TunnelRequest.FAILED;
-                    };
+                    state =
+                            switch (next) {
+                                case READY -> TunnelRequest.READY;
+                                case IN_TRANSACTION -> TunnelRequest.IN_TRANSACTION;
+                                case FAILED, ANONYMOUS -> TunnelRequest.FAILED;
+                            };
                 }
             });
         }

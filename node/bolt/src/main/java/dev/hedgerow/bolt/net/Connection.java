@@ -1,25 +1,28 @@
 package dev.hedgerow.bolt.net;
 
+import dev.hedgerow.bolt.cluster.Members;
+import dev.hedgerow.bolt.session.Inbox;
+import dev.hedgerow.bolt.session.Link;
+import dev.hedgerow.bolt.session.Session;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import dev.hedgerow.kernel.Clock;
-import java.util.function.Consumer;
-import dev.hedgerow.kernel.Deadline;
-import dev.hedgerow.bolt.session.Inbox;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetSocketAddress;
 import java.util.List;
-import dev.hedgerow.bolt.cluster.Members;
-import java.util.concurrent.locks.ReentrantLock;
-import io.netty.buffer.Unpooled;
-
 import java.util.concurrent.locks.Condition;
-import dev.hedgerow.bolt.session.Link;
-import dev.hedgerow.bolt.session.Session;
-import io.netty.channel.Channel;
-/** One socket: it negotiates the version, passes chunks to the session's inbox, and sends its responses with backpressure. */
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/**
+ * One socket: it negotiates the version, passes chunks to the session's inbox, and sends its
+ * responses with backpressure.
+ */
 final class Connection extends ByteToMessageDecoder implements Link {
     private static final int MAGIC = 0x6060B017;
     private static final int PROPOSALS = 4;
@@ -36,11 +39,14 @@ final class Connection extends ByteToMessageDecoder implements Link {
 
     /** Negative before the handshake. */
     private volatile int minor = -1;
+
     private volatile State state = State.ANONYMOUS;
     private volatile long idleSince;
     private ChannelFuture lastWrite;
 
-    /** @param ended is called when its session has ended */
+    /**
+     * @param ended is called when its session has ended
+     */
     Connection(Channel channel, Session.Context context, Consumer<Connection> ended) {
         this.channel = channel;
         this.context = context;
@@ -53,8 +59,14 @@ final class Connection extends ByteToMessageDecoder implements Link {
 
     void start() {
         var local = (InetSocketAddress) channel.localAddress();
-        var driver = new Session.Client.Driver(() -> minor, Members.address(local.getAddress().getHostAddress(), local.getPort()));
-        var _ = context.environment().threads().start("bolt", new Session(context, inbox, this, driver));
+        var driver =
+                new Session.Client.Driver(
+                        () -> minor,
+                        Members.address(local.getAddress().getHostAddress(), local.getPort()));
+        var _ =
+                context.environment()
+                        .threads()
+                        .start("bolt", new Session(context, inbox, this, driver));
     }
 
     @Override
@@ -62,14 +74,19 @@ final class Connection extends ByteToMessageDecoder implements Link {
         if (minor < 0) {
             handshake(in);
         }
-        while (minor >= 0 && in.readableBytes() >= Short.BYTES && in.readableBytes() >= Short.BYTES + in.getUnsignedShort(in.readerIndex())) {
+        while (minor >= 0
+                && in.readableBytes() >= Short.BYTES
+                && in.readableBytes() >= Short.BYTES + in.getUnsignedShort(in.readerIndex())) {
             var chunk = new byte[in.readUnsignedShort()];
             in.readBytes(chunk);
             inbox.put(chunk);
         }
     }
 
-    /** A proposal has a major and a minor version, and how many minor versions before it will also do. */
+    /**
+     * A proposal has a major and a minor version, and how many minor versions before it will also
+     * do.
+     */
     private void handshake(ByteBuf in) {
         if (in.readableBytes() >= Integer.BYTES && in.getInt(in.readerIndex()) != MAGIC) {
             in.skipBytes(in.readableBytes());
@@ -83,18 +100,24 @@ final class Connection extends ByteToMessageDecoder implements Link {
         for (int i = 0; i < PROPOSALS; i++) {
             int proposal = in.readInt();
             int newest = proposal >> 8 & 0xFF;
-            if (chosen < 0 && (proposal & 0xFF) == MAJOR && newest - (proposal >> 16 & 0xFF) <= MINOR_MAX) {
+            if (chosen < 0
+                    && (proposal & 0xFF) == MAJOR
+                    && newest - (proposal >> 16 & 0xFF) <= MINOR_MAX) {
                 chosen = Math.min(newest, MINOR_MAX);
             }
         }
         minor = chosen;
-        ChannelFuture answer = channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : chosen << 8 | MAJOR));
+        ChannelFuture answer =
+                channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : chosen << 8 | MAJOR));
         if (chosen < 0) {
             var _ = answer.addListener(ChannelFutureListener.CLOSE);
         }
     }
 
-    /** The decoder would ask for more input after each read without a message, also while the inbox is full. */
+    /**
+     * The decoder would ask for more input after each read without a message, also while the inbox
+     * is full.
+     */
     @Override
     public void channelReadComplete(ChannelHandlerContext handler) {
         discardSomeReadBytes();

@@ -1,37 +1,37 @@
 package dev.hedgerow.bolt.net;
 
 import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.bolt.session.Link;
+import dev.hedgerow.bolt.session.Session;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import dev.hedgerow.kernel.Clock;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
-import dev.hedgerow.kernel.Environment;
 import io.netty.channel.EventLoopGroup;
-import dev.hedgerow.kernel.Failure;
-import io.netty.util.concurrent.FastThreadLocalThread;
-import dev.hedgerow.kernel.HedgerowException;
-import java.net.InetSocketAddress;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.netty.bootstrap.ServerBootstrap;
-import java.util.Set;
-import io.netty.handler.ssl.SslHandler;
-import java.util.concurrent.TimeUnit;
-
-import dev.hedgerow.bolt.session.Link;
-import dev.hedgerow.bolt.session.Session;
-import io.netty.channel.Channel;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLContext;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
 /** Accepts the connections of Bolt, and bounds their number. */
 public final class NettyServer {
     private static final int LOOPS_MAX = 4;
@@ -51,22 +51,45 @@ public final class NettyServer {
     private NettyServer(BoltServer.Settings settings, Environment environment) {
         this.settings = settings;
         this.clock = environment.clock();
-        Executor threads = loop -> environment.threads().startDedicated("bolt-io", () -> FastThreadLocalThread.runWithFastThreadLocal(loop));
-        this.loops = new MultiThreadIoEventLoopGroup(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX), threads, NioIoHandler.newFactory());
-        ChannelFuture bound = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG).option(ChannelOption.AUTO_READ, false)
-                .childOption(ChannelOption.TCP_NODELAY, true).childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        connect(channel);
-                    }
-                })
-                .bind(settings.address()).awaitUninterruptibly();
+        Executor threads =
+                loop ->
+                        environment
+                                .threads()
+                                .startDedicated(
+                                        "bolt-io",
+                                        () -> FastThreadLocalThread.runWithFastThreadLocal(loop));
+        this.loops =
+                new MultiThreadIoEventLoopGroup(
+                        Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX),
+                        threads,
+                        NioIoHandler.newFactory());
+        ChannelFuture bound =
+                new ServerBootstrap()
+                        .group(loops)
+                        .channel(NioServerSocketChannel.class)
+                        .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                        .option(ChannelOption.AUTO_READ, false)
+                        .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childOption(ChannelOption.SO_KEEPALIVE, true)
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(Channel channel) {
+                                        connect(channel);
+                                    }
+                                })
+                        .bind(settings.address())
+                        .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             stop(loops);
-            throw HedgerowException.causedBy(bound.cause(), Failure.INVALID_CONFIGURATION,
-                    "Cannot listen at %s:%d for Bolt (%s): choose another port with --bolt-port, 0 for any".formatted(settings.address().getHostString(), settings.address().getPort(), bound.cause().getMessage()));
+            throw HedgerowException.causedBy(
+                    bound.cause(),
+                    Failure.INVALID_CONFIGURATION,
+                    "Cannot listen at %s:%d for Bolt (%s): choose another port with --bolt-port, 0 for any"
+                            .formatted(
+                                    settings.address().getHostString(),
+                                    settings.address().getPort(),
+                                    bound.cause().getMessage()));
         }
         this.server = bound.channel();
     }
@@ -92,15 +115,24 @@ public final class NettyServer {
         }
         var connection = new Connection(channel, Objects.requireNonNull(context), open::remove);
         open.add(connection);
-        settings.tls().ifPresent(tls -> channel.pipeline().addLast(new SslHandler(engine(tls.get()))));
+        settings.tls()
+                .ifPresent(tls -> channel.pipeline().addLast(new SslHandler(engine(tls.get()))));
         channel.pipeline().addLast(connection);
         connection.start();
     }
 
-    /** Closes a connection without a transaction: first those that have not logged on, and of equals the one that is idle longest. */
+    /**
+     * Closes a connection without a transaction: first those that have not logged on, and of equals
+     * the one that is idle longest.
+     */
     private boolean evict() {
-        Optional<Connection> victim = open.stream().filter(each -> each.state() != Link.State.IN_TRANSACTION)
-                .min(Comparator.comparing((Connection each) -> each.state() != Link.State.ANONYMOUS).thenComparingLong(Connection::idleSince));
+        Optional<Connection> victim =
+                open.stream()
+                        .filter(each -> each.state() != Link.State.IN_TRANSACTION)
+                        .min(
+                                Comparator.comparing((Connection each) ->
+                                                each.state() != Link.State.ANONYMOUS)
+                                        .thenComparingLong(Connection::idleSince));
         victim.ifPresent(each -> {
             open.remove(each);
             each.drain();
@@ -123,7 +155,10 @@ public final class NettyServer {
         return open.size();
     }
 
-    /** A driver repeats a transaction whose connection closes, so a {@code COMMIT} that has begun gets its answer. */
+    /**
+     * A driver repeats a transaction whose connection closes, so a {@code COMMIT} that has begun
+     * gets its answer.
+     */
     public void close() {
         server.close().awaitUninterruptibly();
         open.forEach(Connection::drain);

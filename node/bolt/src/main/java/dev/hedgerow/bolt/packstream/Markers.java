@@ -1,6 +1,9 @@
 package dev.hedgerow.bolt.packstream;
 
-/** The first bytes of values, and the tags of structures. A size class has consecutive markers for sizes of 8, 16 and 32 bits. */
+/**
+ * The first bytes of values, and the tags of structures. A size class has consecutive markers for
+ * sizes of 8, 16 and 32 bits.
+ */
 final class Markers {
     static final int TINY_STRING = 0x80;
     static final int TINY_LIST = 0x90;

@@ -1,37 +1,41 @@
 package dev.hedgerow.bolt.packstream;
 
-import java.util.ArrayList;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.time.DateTimeException;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Blob;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.time.OffsetTime;
-import dev.hedgerow.cypher.PointValue;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.schema.Blob;
-/** Decodes one message. A byte can become a hundred in memory, so every value is accounted for before it is allocated. */
+/**
+ * Decodes one message. A byte can become a hundred in memory, so every value is accounted for
+ * before it is allocated.
+ */
 public final class PackStreamReader {
     private static final int DEPTH_MAX = 64;
     private static final int OBJECT_BYTES = 24;
     private static final int ENTRY_BYTES = 56;
     private static final int REFERENCE_BYTES = 8;
-    private static final Map<Long, Integer> DIMENSIONS = Map.of(4326L, 2, 7203L, 2, 4979L, 3, 9157L, 3);
+    private static final Map<Long, Integer> DIMENSIONS =
+            Map.of(4326L, 2, 7203L, 2, 4979L, 3, 9157L, 3);
 
     private final ByteBuffer in;
     private final LongConsumer memory;
@@ -67,7 +71,10 @@ public final class PackStreamReader {
     }
 
     private static HedgerowException invalid(String problem) {
-        return HedgerowException.of(Failure.INVALID_REQUEST, "The message is not valid PackStream: " + problem, Map.of("detail", "InvalidFormat"));
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "The message is not valid PackStream: " + problem,
+                Map.of("detail", "InvalidFormat"));
     }
 
     private int unsigned() {
@@ -113,11 +120,12 @@ public final class PackStreamReader {
 
     /** Every element needs at least one byte. */
     private int size(int marker) {
-        int size = switch (marker & 3) {
-            case 0 -> unsigned();
-            case 1 -> in.getShort() & 0xFFFF;
-            default -> in.getInt();
-        };
+        int size =
+                switch (marker & 3) {
+                    case 0 -> unsigned();
+                    case 1 -> in.getShort() & 0xFFFF;
+                    default -> in.getInt();
+                };
         if (size < 0 || size > in.remaining()) {
             throw new BufferUnderflowException();
         }
@@ -139,7 +147,9 @@ public final class PackStreamReader {
         int start = in.position();
         in.position(start + size);
         var text = new String(in.array(), start, size, StandardCharsets.UTF_8);
-        if (text.indexOf('\uFFFD') >= 0 && !ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)).equals(in.slice(start, size))) {
+        if (text.indexOf('\uFFFD') >= 0
+                && !ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))
+                        .equals(in.slice(start, size))) {
             throw invalid("a string is not UTF-8");
         }
         return text;
@@ -168,18 +178,30 @@ public final class PackStreamReader {
 
     private static Object structure(int tag, List<@Nullable Object> values) {
         var fields = new Fields(values.iterator());
-        Object value = switch (tag) {
-            case Markers.DATE -> LocalDate.ofEpochDay(fields.integer());
-            case Markers.LOCAL_TIME -> LocalTime.ofNanoOfDay(fields.integer());
-            case Markers.TIME -> OffsetTime.of(LocalTime.ofNanoOfDay(fields.integer()), fields.offset());
-            case Markers.LOCAL_DATE_TIME -> LocalDateTime.ofInstant(fields.instant(), ZoneOffset.UTC);
-            case Markers.DATE_TIME -> fields.instant().atZone(fields.offset());
-            case Markers.DATE_TIME_ZONE_ID -> fields.instant().atZone(ZoneId.of(fields.next(String.class)));
-            case Markers.DURATION -> DurationValue.of(fields.integer(), fields.integer(), fields.integer(), fields.integer());
-            case Markers.POINT_2D -> fields.point(2);
-            case Markers.POINT_3D -> fields.point(3);
-            default -> throw invalid("a structure with the tag 0x%02X cannot be a parameter".formatted(tag));
-        };
+        Object value =
+                switch (tag) {
+                    case Markers.DATE -> LocalDate.ofEpochDay(fields.integer());
+                    case Markers.LOCAL_TIME -> LocalTime.ofNanoOfDay(fields.integer());
+                    case Markers.TIME ->
+                            OffsetTime.of(LocalTime.ofNanoOfDay(fields.integer()), fields.offset());
+                    case Markers.LOCAL_DATE_TIME ->
+                            LocalDateTime.ofInstant(fields.instant(), ZoneOffset.UTC);
+                    case Markers.DATE_TIME -> fields.instant().atZone(fields.offset());
+                    case Markers.DATE_TIME_ZONE_ID ->
+                            fields.instant().atZone(ZoneId.of(fields.next(String.class)));
+                    case Markers.DURATION ->
+                            DurationValue.of(
+                                    fields.integer(),
+                                    fields.integer(),
+                                    fields.integer(),
+                                    fields.integer());
+                    case Markers.POINT_2D -> fields.point(2);
+                    case Markers.POINT_3D -> fields.point(3);
+                    default ->
+                            throw invalid(
+                                    "a structure with the tag 0x%02X cannot be a parameter"
+                                            .formatted(tag));
+                };
         if (fields.rest().hasNext()) {
             throw invalid("a structure has too many fields");
         }
@@ -210,9 +232,13 @@ public final class PackStreamReader {
         PointValue point(int dimensions) {
             long srid = integer();
             if (DIMENSIONS.getOrDefault(srid, 0) != dimensions) {
-                throw invalid("%d is not a reference system with %d dimensions".formatted(srid, dimensions));
+                throw invalid(
+                        "%d is not a reference system with %d dimensions"
+                                .formatted(srid, dimensions));
             }
-            return new PointValue((int) srid, IntStream.range(0, dimensions).mapToObj(_ -> next(Double.class)).toList());
+            return new PointValue(
+                    (int) srid,
+                    IntStream.range(0, dimensions).mapToObj(_ -> next(Double.class)).toList());
         }
     }
 }

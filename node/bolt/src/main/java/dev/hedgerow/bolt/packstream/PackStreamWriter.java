@@ -1,36 +1,37 @@
 package dev.hedgerow.bolt.packstream;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.time.temporal.ChronoField;
-import java.util.Collection;
-import java.util.function.Consumer;
 import dev.hedgerow.cypher.DurationValue;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.util.Map;
 import dev.hedgerow.cypher.NodeValue;
-import org.jspecify.annotations.Nullable;
-import java.time.OffsetTime;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.schema.Blob;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.schema.Blob;
 /**
- * Encodes messages into the chunks of Bolt. It passes on its buffer whenever that is full, so a value of any size needs a fixed amount of memory. Decimals
- * become strings, and vectors lists. One thread uses it.
+ * Encodes messages into the chunks of Bolt. It passes on its buffer whenever that is full, so a
+ * value of any size needs a fixed amount of memory. Decimals become strings, and vectors lists. One
+ * thread uses it.
  */
 public final class PackStreamWriter {
     private static final int BUFFER_MAX = 32 << 10;
@@ -45,9 +46,12 @@ public final class PackStreamWriter {
 
     /** The position of the header of the open chunk; negative between messages. */
     private int chunk = -1;
+
     private boolean isPartlySent;
 
-    /** @param sink gets whole chunks, and can block */
+    /**
+     * @param sink gets whole chunks, and can block
+     */
     public PackStreamWriter(Consumer<byte[]> sink) {
         this.sink = sink;
     }
@@ -73,7 +77,10 @@ public final class PackStreamWriter {
         }
     }
 
-    /** Whether a message has failed after a part of it was sent, so that the connection must be closed. */
+    /**
+     * Whether a message has failed after a part of it was sent, so that the connection must be
+     * closed.
+     */
     public boolean isBroken() {
         return isPartlySent;
     }
@@ -154,10 +161,17 @@ public final class PackStreamWriter {
                     value(each);
                 });
             }
-            case NodeValue node -> structure(Markers.NODE, node.numericId(), node.labels(), node.properties(), node.id());
+            case NodeValue node ->
+                    structure(
+                            Markers.NODE,
+                            node.numericId(),
+                            node.labels(),
+                            node.properties(),
+                            node.id());
             case RelationshipValue relationship -> relationship(relationship);
             case PathValue path -> path(path);
-            case Structure(int tag, List<@Nullable Object> fields) -> structure(tag, fields.toArray());
+            case Structure(int tag, List<@Nullable Object> fields) ->
+                    structure(tag, fields.toArray());
             default -> scalar(value);
         }
     }
@@ -166,29 +180,69 @@ public final class PackStreamWriter {
         switch (value) {
             case LocalDate date -> structure(Markers.DATE, date.toEpochDay());
             case LocalTime time -> structure(Markers.LOCAL_TIME, time.toNanoOfDay());
-            case OffsetTime time -> structure(Markers.TIME, time.toLocalTime().toNanoOfDay(), time.getOffset().getTotalSeconds());
-            case LocalDateTime time -> structure(Markers.LOCAL_DATE_TIME, time.toEpochSecond(ZoneOffset.UTC), time.get(ChronoField.NANO_OF_SECOND));
-            case ZonedDateTime time when time.getZone() instanceof ZoneOffset offset -> structure(Markers.DATE_TIME, time.toEpochSecond(), time.get(ChronoField.NANO_OF_SECOND), offset.getTotalSeconds());
-            case ZonedDateTime time -> structure(Markers.DATE_TIME_ZONE_ID, time.toEpochSecond(), time.get(ChronoField.NANO_OF_SECOND), time.getZone().getId());
-            case DurationValue(long months, long days, long seconds, int nanoseconds) -> structure(Markers.DURATION, months, days, seconds, nanoseconds);
-            case PointValue(int srid, List<Double> coordinates) -> structure(coordinates.size() == 2 ? Markers.POINT_2D : Markers.POINT_3D, Stream.concat(Stream.of(srid), coordinates.stream()).toArray());
-            case VectorValue vector -> value(IntStream.range(0, vector.dimensions()).mapToObj(i -> (double) vector.get(i)).toList());
+            case OffsetTime time ->
+                    structure(
+                            Markers.TIME,
+                            time.toLocalTime().toNanoOfDay(),
+                            time.getOffset().getTotalSeconds());
+            case LocalDateTime time ->
+                    structure(
+                            Markers.LOCAL_DATE_TIME,
+                            time.toEpochSecond(ZoneOffset.UTC),
+                            time.get(ChronoField.NANO_OF_SECOND));
+            case ZonedDateTime time when time.getZone() instanceof ZoneOffset offset ->
+                    structure(
+                            Markers.DATE_TIME,
+                            time.toEpochSecond(),
+                            time.get(ChronoField.NANO_OF_SECOND),
+                            offset.getTotalSeconds());
+            case ZonedDateTime time ->
+                    structure(
+                            Markers.DATE_TIME_ZONE_ID,
+                            time.toEpochSecond(),
+                            time.get(ChronoField.NANO_OF_SECOND),
+                            time.getZone().getId());
+            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
+                    structure(Markers.DURATION, months, days, seconds, nanoseconds);
+            case PointValue(int srid, List<Double> coordinates) ->
+                    structure(
+                            coordinates.size() == 2 ? Markers.POINT_2D : Markers.POINT_3D,
+                            Stream.concat(Stream.of(srid), coordinates.stream()).toArray());
+            case VectorValue vector ->
+                    value(
+                            IntStream.range(0, vector.dimensions())
+                                    .mapToObj(i -> (double) vector.get(i))
+                                    .toList());
             case BigDecimal number -> string(number.toPlainString());
             case Blob(byte[] bytes) -> {
                 size(Markers.BYTES, bytes.length);
                 raw(bytes);
             }
-            default -> throw new IllegalArgumentException("Bolt has no form for a " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "Bolt has no form for a " + value.getClass());
         }
     }
 
     private void relationship(RelationshipValue relationship) {
         NodeValue source = relationship.source();
         NodeValue target = relationship.target();
-        structure(Markers.RELATIONSHIP, relationship.numericId(), source.numericId(), target.numericId(), relationship.type(), relationship.properties(), relationship.id(), source.id(), target.id());
+        structure(
+                Markers.RELATIONSHIP,
+                relationship.numericId(),
+                source.numericId(),
+                target.numericId(),
+                relationship.type(),
+                relationship.properties(),
+                relationship.id(),
+                source.id(),
+                target.id());
     }
 
-    /** Each entity once, then for each step its relationship, counted from 1 and negative against its direction, and its node. */
+    /**
+     * Each entity once, then for each step its relationship, counted from 1 and negative against
+     * its direction, and its node.
+     */
     private void path(PathValue path) {
         Map<NodeValue, Integer> nodes = new LinkedHashMap<>(Map.of(path.nodes().getFirst(), 0));
         Map<RelationshipValue, Integer> relationships = new LinkedHashMap<>();
@@ -199,7 +253,17 @@ public final class PackStreamWriter {
             steps.add(relationship.source().equals(path.nodes().get(i)) ? index : -index);
             steps.add(nodes.computeIfAbsent(path.nodes().get(i + 1), _ -> nodes.size()));
         }
-        List<Structure> unbound = relationships.keySet().stream().map(each -> new Structure(Markers.UNBOUND_RELATIONSHIP, List.of(each.numericId(), each.type(), each.properties(), each.id()))).toList();
+        List<Structure> unbound =
+                relationships.keySet().stream()
+                        .map(each ->
+                                new Structure(
+                                        Markers.UNBOUND_RELATIONSHIP,
+                                        List.of(
+                                                each.numericId(),
+                                                each.type(),
+                                                each.properties(),
+                                                each.id())))
+                        .toList();
         structure(Markers.PATH, nodes.keySet(), unbound, steps);
     }
 

@@ -1,5 +1,6 @@
 /**
- * PackStream version 1, the encoding of the values and messages of Bolt, with the structures of Bolt 5. Decoded values have the types of queries.
+ * PackStream version 1, the encoding of the values and messages of Bolt, with the structures of
+ * Bolt 5. Decoded values have the types of queries.
  */
 @NullMarked
 package dev.hedgerow.bolt.packstream;

@@ -1,10 +1,13 @@
 package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.Admission;
-import org.jspecify.annotations.Nullable;
 import dev.hedgerow.service.Principal;
+import org.jspecify.annotations.Nullable;
 
-/** What a connection takes from the quotas of its token: one request while it has a transaction or much memory, and the memory of messages and buffered rows. */
+/**
+ * What a connection takes from the quotas of its token: one request while it has a transaction or
+ * much memory, and the memory of messages and buffered rows.
+ */
 final class Account {
     /** What a connection has without a quota, and the step in which it takes more. */
     private static final int FREE_BYTES = 256 << 10;
@@ -20,14 +23,17 @@ final class Account {
         this.admission = admission;
     }
 
-    /** @param next null after a {@code LOGOFF} */
+    /**
+     * @param next null after a {@code LOGOFF}
+     */
     void belongTo(@Nullable Principal next) {
         principal = next;
     }
 
     private Admission.Ticket ticket() {
         if (principal == null) {
-            throw Status.violation("The message is too large for a connection that has not logged on");
+            throw Status.violation(
+                    "The message is too large for a connection that has not logged on");
         }
         if (ticket == null) {
             ticket = admission.admit(principal);
@@ -35,7 +41,9 @@ final class Account {
         return ticket;
     }
 
-    /** @throws dev.hedgerow.kernel.HedgerowException OVERLOADED */
+    /**
+     * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED
+     */
     void beginTransaction() {
         var _ = ticket();
         isInTransaction = true;
@@ -46,7 +54,9 @@ final class Account {
         give(0);
     }
 
-    /** @throws dev.hedgerow.kernel.HedgerowException OVERLOADED; REQUEST_TOO_LARGE */
+    /**
+     * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED; REQUEST_TOO_LARGE
+     */
     void take(long bytes) {
         long missing = held + bytes - FREE_BYTES - taken;
         if (missing > 0) {

@@ -3,12 +3,15 @@ package dev.hedgerow.bolt.session;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.CypherUseCases.Database;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import dev.hedgerow.service.CypherUseCases.Database;
-/** A bookmark is {@code hedgerow:COMMIT:GRAPH:BRANCH}. Drivers send each to every database, so those of other branches are left out. */
+/**
+ * A bookmark is {@code hedgerow:COMMIT:GRAPH:BRANCH}. Drivers send each to every database, so those
+ * of other branches are left out.
+ */
 final class Bookmarks {
     private static final String PREFIX = "hedgerow:";
 
@@ -31,8 +34,16 @@ final class Bookmarks {
         Optional<CommitTimestamp> newest = Optional.empty();
         for (String bookmark : bookmarks) {
             String[] parts = bookmark.split(":", 3);
-            CommitTimestamp commit = (bookmark.startsWith(PREFIX) && parts.length == 3 ? CommitTimestamp.parse(parts[1]) : Optional.<CommitTimestamp>empty())
-                    .orElseThrow(() -> HedgerowException.of(Failure.INVALID_REQUEST, "'%.100s' is not a bookmark of Hedgerow. Leave it out.".formatted(bookmark), Map.of("detail", "InvalidBookmark")));
+            CommitTimestamp commit =
+                    (bookmark.startsWith(PREFIX) && parts.length == 3
+                                    ? CommitTimestamp.parse(parts[1])
+                                    : Optional.<CommitTimestamp>empty())
+                            .orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.INVALID_REQUEST,
+                                            "'%.100s' is not a bookmark of Hedgerow. Leave it out."
+                                                    .formatted(bookmark),
+                                            Map.of("detail", "InvalidBookmark")));
             if (parts[2].equals(branch(database))) {
                 newest = Optional.of(newest.orElse(commit).max(commit));
             }

@@ -1,18 +1,20 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import dev.hedgerow.kernel.Clock;
-import java.util.function.Consumer;
-import dev.hedgerow.kernel.Deadline;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
-
 import java.util.concurrent.locks.Condition;
-import dev.hedgerow.cypher.Cancellation;
-/** The chunks that have arrived for a session. A chunk without bytes ends a message. Thread-safe. */
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chunks that have arrived for a session. A chunk without bytes ends a message. Thread-safe.
+ */
 public final class Inbox {
     private static final int BYTES_MAX = 64 << 10;
     private static final int CHUNK_OVERHEAD = 32;
@@ -28,10 +30,12 @@ public final class Inbox {
     private boolean isAtReset;
     private boolean hasEnded;
     private boolean isAborted;
- private int resets;
+    private int resets;
     private Cancellation cancellation = new Cancellation();
 
-    /** @param reads is told false when the inbox is full, and true when it has room again */
+    /**
+     * @param reads is told false when the inbox is full, and true when it has room again
+     */
     public Inbox(Clock clock, Consumer<Boolean> reads) {
         this.clock = clock;
         this.reads = reads;
@@ -75,7 +79,8 @@ public final class Inbox {
     /** The client is gone: drops its requests, and cancels its statement. */
     public void abort() {
         locked(() -> {
-            chunks.clear(); isAborted = true;
+            chunks.clear();
+            isAborted = true;
             cancellation.request();
             end();
         });
@@ -120,7 +125,10 @@ public final class Inbox {
         return read(() -> resets > 0);
     }
 
-    /** What the next {@code RESET}, or the end of the connection, requests. It belongs to one transaction. */
+    /**
+     * What the next {@code RESET}, or the end of the connection, requests. It belongs to one
+     * transaction.
+     */
     Cancellation cancellation() {
         return read(() -> {
             if (resets == 0 && !isAborted) {

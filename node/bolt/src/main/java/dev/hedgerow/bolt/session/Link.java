@@ -23,5 +23,10 @@ public interface Link {
     void close();
 
     /** What a session has between two requests. */
-    enum State { ANONYMOUS, READY, IN_TRANSACTION, FAILED }
+    enum State {
+        ANONYMOUS,
+        READY,
+        IN_TRANSACTION,
+        FAILED
+    }
 }

@@ -1,26 +1,26 @@
 package dev.hedgerow.bolt.session;
 
-import java.util.ArrayDeque;
+import dev.hedgerow.bolt.session.Session.Context;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.kernel.Deadline;
-import java.util.Deque;
-import java.time.Duration;
 import dev.hedgerow.kernel.Failure;
-import java.util.HashMap;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryStream;
+import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.service.CypherUseCases.Database;
+import dev.hedgerow.service.Principal;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.hedgerow.cypher.PreparedQuery;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.query.QueryStream;
-import dev.hedgerow.cypher.ValueSizes;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.service.CypherUseCases.Database;
-import dev.hedgerow.bolt.session.Session.Context;
 /** A transaction on this node, with the results that its client has not read to their end. */
 final class LocalTransaction implements OpenTransaction {
     private static final int RESULTS_MAX = 1_000;
@@ -39,8 +39,11 @@ final class LocalTransaction implements OpenTransaction {
     private final Map<Long, Result> results = new HashMap<>();
     private long lastId = -1;
 
-    /** The records that the present {@code PULL} or {@code DISCARD} still wants, or {@link #ALL}. */
+    /**
+     * The records that the present {@code PULL} or {@code DISCARD} still wants, or {@link #ALL}.
+     */
     private long demand;
+
     private boolean discards;
 
     /**
@@ -48,7 +51,11 @@ final class LocalTransaction implements OpenTransaction {
      *
      * @param principal as it was authenticated for this request
      */
-    record Start(Principal principal, CypherUseCases.Settings settings, Optional<Duration> timeout, boolean hidesWarnings) {}
+    record Start(
+            Principal principal,
+            CypherUseCases.Settings settings,
+            Optional<Duration> timeout,
+            boolean hidesWarnings) {}
 
     private static final class Result {
         private final long id;
@@ -60,6 +67,7 @@ final class LocalTransaction implements OpenTransaction {
 
         /** The rest of its rows, if another statement has begun before they were read. */
         private @Nullable Deque<List<@Nullable Object>> buffer;
+
         private QueryStream.@Nullable Summary summary;
         private @Nullable HedgerowException failure;
 
@@ -84,7 +92,13 @@ final class LocalTransaction implements OpenTransaction {
         }
     }
 
-    LocalTransaction(Context context, Wire wire, Account account, Login login, Database database, Start start) {
+    LocalTransaction(
+            Context context,
+            Wire wire,
+            Account account,
+            Login login,
+            Database database,
+            Start start) {
         this.context = context;
         this.clock = context.environment().clock();
         this.wire = wire;
@@ -92,13 +106,21 @@ final class LocalTransaction implements OpenTransaction {
         this.login = login;
         this.database = database;
         this.start = start;
-        this.deadline = clock.deadline(start.timeout().filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0).orElse(TIMEOUT_MAX));
-        this.transaction = context.useCases().cypher().begin(start.principal(), database, start.settings());
+        this.deadline =
+                clock.deadline(
+                        start.timeout()
+                                .filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0)
+                                .orElse(TIMEOUT_MAX));
+        this.transaction =
+                context.useCases().cypher().begin(start.principal(), database, start.settings());
     }
 
     @Override
     public Request next() {
-        Request request = wire.next(Link.State.IN_TRANSACTION, deadline.min(clock.deadline(context.settings().limits().idle())));
+        Request request =
+                wire.next(
+                        Link.State.IN_TRANSACTION,
+                        deadline.min(clock.deadline(context.settings().limits().idle())));
         if (request == null) {
             throw new Expired();
         }
@@ -122,7 +144,9 @@ final class LocalTransaction implements OpenTransaction {
             }
             default -> throw new IllegalArgumentException(request.toString());
         }
-        return start.settings().isAutoCommit() && results.isEmpty() ? Link.State.READY : Link.State.IN_TRANSACTION;
+        return start.settings().isAutoCommit() && results.isEmpty()
+                ? Link.State.READY
+                : Link.State.IN_TRANSACTION;
     }
 
     private Principal principal() {
@@ -137,21 +161,39 @@ final class LocalTransaction implements OpenTransaction {
     }
 
     private Map<String, Object> bookmark() {
-        return transaction.committed().map(commit -> Map.<String, Object>of("bookmark", Bookmarks.of(database, commit))).orElse(Map.of());
+        return transaction
+                .committed()
+                .map(commit -> Map.<String, Object>of("bookmark", Bookmarks.of(database, commit)))
+                .orElse(Map.of());
     }
 
     private void run(Request request) {
         if (results.size() == RESULTS_MAX) {
-            throw HedgerowException.of(Failure.LIMIT_EXCEEDED, "A transaction has at most %,d open results. Read or discard some.".formatted(RESULTS_MAX));
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A transaction has at most %,d open results. Read or discard some."
+                            .formatted(RESULTS_MAX));
         }
         long begun = clock.nanos();
         String cypher = Options.typed(request.fields().getFirst(), String.class, "the query");
         Principal principal = start.settings().isAutoCommit() ? start.principal() : principal();
-        CypherUseCases.Statement statement = transaction.run(principal, cypher, Options.of(request.fields().get(1), "the parameters").entries(), left());
+        CypherUseCases.Statement statement =
+                transaction.run(
+                        principal,
+                        cypher,
+                        Options.of(request.fields().get(1), "the parameters").entries(),
+                        left());
         wire.keep();
         lastId++;
         results.put(lastId, new Result(lastId, cypher, statement, request.bytes()));
-        wire.success(Map.of("fields", statement.stream().columns(), "t_first", (clock.nanos() - begun) / 1_000_000, "qid", lastId));
+        wire.success(
+                Map.of(
+                        "fields",
+                        statement.stream().columns(),
+                        "t_first",
+                        (clock.nanos() - begun) / 1_000_000,
+                        "qid",
+                        lastId));
     }
 
     private Result target(Request request) {
@@ -164,7 +206,13 @@ final class LocalTransaction implements OpenTransaction {
     }
 
     private void want(Request request) {
-        demand = request.options().integer("n").filter(n -> n > 0 || n == ALL).orElseThrow(() -> Status.violation("'n' of %s is positive, or -1 for all".formatted(request)));
+        demand =
+                request.options()
+                        .integer("n")
+                        .filter(n -> n > 0 || n == ALL)
+                        .orElseThrow(() ->
+                                Status.violation(
+                                        "'n' of %s is positive, or -1 for all".formatted(request)));
         discards = request.kind() == Request.Kind.DISCARD;
     }
 
@@ -191,7 +239,8 @@ final class LocalTransaction implements OpenTransaction {
 
     private void execute(Result result) {
         try {
-            result.summary = result.statement.stream().run(rows -> rows.forEach(row -> offer(result, row)));
+            result.summary =
+                    result.statement.stream().run(rows -> rows.forEach(row -> offer(result, row)));
         } catch (Unwanted unwanted) {
             if (!unwanted.isDiscarded) {
                 remove(result);
@@ -218,7 +267,10 @@ final class LocalTransaction implements OpenTransaction {
             account.take(bytes);
             result.bytes += bytes;
             result.buffer.add(row);
-        } else if (discards && demand == ALL && stream.type() == PreparedQuery.Type.READ && !stream.isProfiled()) {
+        } else if (discards
+                && demand == ALL
+                && stream.type() == PreparedQuery.Type.READ
+                && !stream.isProfiled()) {
             throw new Unwanted(true);
         } else {
             send(row);
@@ -244,7 +296,9 @@ final class LocalTransaction implements OpenTransaction {
             return;
         }
         wire.putBack(next);
-        if (wire.isInterrupted() || start.settings().isAutoCommit() || !(pulls || next.kind() == Request.Kind.RUN)) {
+        if (wire.isInterrupted()
+                || start.settings().isAutoCommit()
+                || !(pulls || next.kind() == Request.Kind.RUN)) {
             throw new Unwanted(false);
         }
         result.buffer = new ArrayDeque<>();
@@ -258,17 +312,24 @@ final class LocalTransaction implements OpenTransaction {
         QueryStream.Summary summary = result.summary;
         metadata.put("t_last", summary == null ? 0 : (long) summary.milliseconds());
         if (summary != null) {
-            Map<String, Object> statistics = Summaries.statistics(summary.counters(), result.statement.applied());
+            Map<String, Object> statistics =
+                    Summaries.statistics(summary.counters(), result.statement.applied());
             if (!statistics.isEmpty()) {
                 metadata.put("stats", statistics);
             }
             if (!summary.plan().isEmpty()) {
-                metadata.put(stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
+                metadata.put(
+                        stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
             }
         }
-        List<PreparedQuery.Warning> warnings = start.hidesWarnings() ? List.of() : stream.warnings();
+        List<PreparedQuery.Warning> warnings =
+                start.hidesWarnings() ? List.of() : stream.warnings();
         if (!warnings.isEmpty()) {
-            metadata.put("notifications", warnings.stream().map(each -> Summaries.notification(each, result.cypher)).toList());
+            metadata.put(
+                    "notifications",
+                    warnings.stream()
+                            .map(each -> Summaries.notification(each, result.cypher))
+                            .toList());
         }
         metadata.putAll(bookmark());
         remove(result);

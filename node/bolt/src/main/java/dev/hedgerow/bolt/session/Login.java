@@ -14,19 +14,35 @@ import java.util.Set;
  * @param hidesWarnings whether the client wants no notifications about unknown names
  */
 public record Login(String user, String token, boolean hidesWarnings) {
-    /** @throws HedgerowException UNAUTHENTICATED unless the scheme is basic or bearer */
+    /**
+     * @throws HedgerowException UNAUTHENTICATED unless the scheme is basic or bearer
+     */
     static Login of(Options authentication, boolean hidesWarnings) {
-        Optional<String> token = authentication.string("scheme").filter(Set.of("basic", "bearer")::contains).flatMap(_ -> authentication.string("credentials"));
-        return new Login(authentication.string("principal").orElse(""),
-                token.orElseThrow(() -> HedgerowException.of(Failure.UNAUTHENTICATED, "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
+        Optional<String> token =
+                authentication
+                        .string("scheme")
+                        .filter(Set.of("basic", "bearer")::contains)
+                        .flatMap(_ -> authentication.string("credentials"));
+        return new Login(
+                authentication.string("principal").orElse(""),
+                token.orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.UNAUTHENTICATED,
+                                "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
                 hidesWarnings);
     }
 
-    /** Whether the options of a request filter out warnings of the category {@code UNRECOGNIZED}, the only notifications that there are. */
+    /**
+     * Whether the options of a request filter out warnings of the category {@code UNRECOGNIZED},
+     * the only notifications that there are.
+     */
     static boolean hidesWarnings(Options options, boolean otherwise) {
         Optional<String> severity = options.string("notifications_minimum_severity");
         Optional<List<String>> disabled = options.strings("notifications_disabled_categories");
-        return severity.isEmpty() && disabled.isEmpty() ? otherwise : severity.equals(Optional.of("OFF")) || disabled.orElse(List.of()).contains("UNRECOGNIZED");
+        return severity.isEmpty() && disabled.isEmpty()
+                ? otherwise
+                : severity.equals(Optional.of("OFF"))
+                        || disabled.orElse(List.of()).contains("UNRECOGNIZED");
     }
 
     /** Without the token, so that it is in no message or log. */

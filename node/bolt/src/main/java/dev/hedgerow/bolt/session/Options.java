@@ -2,10 +2,13 @@ package dev.hedgerow.bolt.session;
 
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A map in a request. An entry with null is absent, and one of another type is a violation of the protocol. */
+/**
+ * A map in a request. An entry with null is absent, and one of another type is a violation of the
+ * protocol.
+ */
 record Options(Map<String, @Nullable Object> entries) {
     @SuppressWarnings("unchecked") // the keys of PackStream are strings
     static Options of(@Nullable Object value, String what) {
@@ -37,7 +40,10 @@ record Options(Map<String, @Nullable Object> entries) {
     }
 
     Optional<List<String>> strings(String name) {
-        return get(name, List.class).map(list -> ((List<?>) list).stream().map(each -> typed(each, String.class, name)).toList());
+        return get(name, List.class)
+                .map(list ->
+                        ((List<?>) list)
+                                .stream().map(each -> typed(each, String.class, name)).toList());
     }
 
     /** Without the values, which can be secret. */

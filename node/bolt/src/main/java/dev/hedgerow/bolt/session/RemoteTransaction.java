@@ -1,15 +1,18 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.bolt.cluster.Tunnel;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.bolt.cluster.Tunnel;
+import dev.hedgerow.service.CypherUseCases;
+import java.time.Duration;
 
-import dev.hedgerow.cypher.Cancellation;
-/** A transaction that runs on the writer of its graph. Requests and responses pass through unchanged. */
+/**
+ * A transaction that runs on the writer of its graph. Requests and responses pass through
+ * unchanged.
+ */
 final class RemoteTransaction implements OpenTransaction {
     private final Wire wire;
     private final Tunnel tunnel;
@@ -18,7 +21,8 @@ final class RemoteTransaction implements OpenTransaction {
     private final Clock clock;
     private final Duration idle;
 
-    RemoteTransaction(Wire wire, Tunnel tunnel, CypherUseCases.Settings settings, Session.Context context) {
+    RemoteTransaction(
+            Wire wire, Tunnel tunnel, CypherUseCases.Settings settings, Session.Context context) {
         this.wire = wire;
         this.tunnel = tunnel;
         this.isAutoCommit = settings.isAutoCommit();
@@ -31,7 +35,9 @@ final class RemoteTransaction implements OpenTransaction {
     public Request next() {
         Deadline end = clock.deadline(idle);
         while (!end.passed(clock)) {
-            Request request = wire.next(Link.State.IN_TRANSACTION, end.min(clock.deadline(Tunnel.KEEP_ALIVE)));
+            Request request =
+                    wire.next(
+                            Link.State.IN_TRANSACTION, end.min(clock.deadline(Tunnel.KEEP_ALIVE)));
             if (request != null) {
                 return request;
             }
@@ -53,8 +59,14 @@ final class RemoteTransaction implements OpenTransaction {
                 throw e;
             }
             throw mayCommit
-                    ? HedgerowException.of(Failure.OUTCOME_UNKNOWN, "The member that writes this graph did not answer, so the transaction may or may not be committed. Read the graph to find out: " + e.getMessage())
-                    : HedgerowException.of(Failure.UNAVAILABLE, "The member that writes this graph did not answer. Nothing was written. Try again: " + e.getMessage());
+                    ? HedgerowException.of(
+                            Failure.OUTCOME_UNKNOWN,
+                            "The member that writes this graph did not answer, so the transaction may or may not be committed. Read the graph to find out: "
+                                    + e.getMessage())
+                    : HedgerowException.of(
+                            Failure.UNAVAILABLE,
+                            "The member that writes this graph did not answer. Nothing was written. Try again: "
+                                    + e.getMessage());
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.bolt.packstream.Structure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.hedgerow.bolt.packstream.Structure;
 
 /**
  * A message of the client.
@@ -13,8 +13,19 @@ import dev.hedgerow.bolt.packstream.Structure;
 record Request(Kind kind, List<@Nullable Object> fields, byte[] encoded, long bytes) {
     /** The requests of Bolt 5.4. */
     enum Kind {
-        HELLO(0x01, 1), GOODBYE(0x02, 0), RESET(0x0F, 0), RUN(0x10, 3), BEGIN(0x11, 1), COMMIT(0x12, 0), ROLLBACK(0x13, 0), DISCARD(0x2F, 1), PULL(0x3F, 1),
-        TELEMETRY(0x54, 1), ROUTE(0x66, 3), LOGON(0x6A, 1), LOGOFF(0x6B, 0);
+        HELLO(0x01, 1),
+        GOODBYE(0x02, 0),
+        RESET(0x0F, 0),
+        RUN(0x10, 3),
+        BEGIN(0x11, 1),
+        COMMIT(0x12, 0),
+        ROLLBACK(0x13, 0),
+        DISCARD(0x2F, 1),
+        PULL(0x3F, 1),
+        TELEMETRY(0x54, 1),
+        ROUTE(0x66, 3),
+        LOGON(0x6A, 1),
+        LOGOFF(0x6B, 0);
 
         private static final List<Kind> ALL = List.of(values());
 
@@ -32,7 +43,9 @@ record Request(Kind kind, List<@Nullable Object> fields, byte[] encoded, long by
                     return each;
                 }
             }
-            throw Status.violation("Bolt has no request with the tag 0x%02X and %d fields".formatted(message.tag(), message.fields().size()));
+            throw Status.violation(
+                    "Bolt has no request with the tag 0x%02X and %d fields"
+                            .formatted(message.tag(), message.fields().size()));
         }
     }
 

@@ -1,36 +1,40 @@
 package dev.hedgerow.bolt.session;
 
-import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.bolt.Admission;
 import dev.hedgerow.bolt.BoltServer;
-import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.bolt.cluster.Members;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import java.util.function.IntSupplier;
+import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.service.CypherUseCases.Database;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.UseCases;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import dev.hedgerow.bolt.cluster.Members;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.hedgerow.service.Principal;
 import java.util.Set;
-import dev.hedgerow.service.UseCases;
-import dev.hedgerow.graph.ViewAddress;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.service.CypherUseCases.Database;
-import java.lang.System.Logger.Level;
-/** The state machine of one connection. After a failure, it ignores all requests up to the next {@code RESET}. */
+/**
+ * The state machine of one connection. After a failure, it ignores all requests up to the next
+ * {@code RESET}.
+ */
 public final class Session implements Runnable {
     private static final System.Logger LOG = System.getLogger(Session.class.getName());
 
     /** The Java driver refuses a server whose agent begins otherwise. */
     private static final String AGENT = "Neo4j/5.26.0 (compatible; Hedgerow/%s)";
 
-    private static final Set<String> FATAL = Set.of(Status.INVALID, Status.INVALID_FORMAT, Status.UNAUTHORIZED);
+    private static final Set<String> FATAL =
+            Set.of(Status.INVALID, Status.INVALID_FORMAT, Status.UNAUTHORIZED);
     private static final long ROUTING_SECONDS = 10;
 
     private final Context context;
@@ -55,7 +59,13 @@ public final class Session implements Runnable {
      *
      * @param members empty if the node runs alone
      */
-    public record Context(UseCases useCases, Admission admission, BoltServer.Observer observer, Optional<Members> members, BoltServer.Settings settings, Environment environment) {}
+    public record Context(
+            UseCases useCases,
+            Admission admission,
+            BoltServer.Observer observer,
+            Optional<Members> members,
+            BoltServer.Settings settings,
+            Environment environment) {}
 
     /** The other end of a session. */
     public sealed interface Client {
@@ -126,23 +136,40 @@ public final class Session implements Runnable {
         } catch (Disconnected _) {
             return false;
         } catch (StackOverflowError _) {
-            return fail(HedgerowException.of(Failure.LIMIT_EXCEEDED, "A value of the result is nested too deeply."));
+            return fail(
+                    HedgerowException.of(
+                            Failure.LIMIT_EXCEEDED, "A value of the result is nested too deeply."));
         } catch (RuntimeException | AssertionError e) {
             String id = new Ids(context.environment()).body();
             LOG.log(Level.ERROR, "Bolt request %s failed".formatted(id), e);
-            return fail(HedgerowException.of(Failure.INTERNAL, "An unexpected error, which is a bug in the node; its log has it as " + id));
+            return fail(
+                    HedgerowException.of(
+                            Failure.INTERNAL,
+                            "An unexpected error, which is a bug in the node; its log has it as "
+                                    + id));
         }
     }
 
     static HedgerowException timedOut() {
-        return HedgerowException.of(Failure.DEADLINE_EXCEEDED, "The transaction was rolled back, because it was idle for too long or has reached its timeout.");
+        return HedgerowException.of(
+                Failure.DEADLINE_EXCEEDED,
+                "The transaction was rolled back, because it was idle for too long or has reached its timeout.");
     }
 
     private Request next() {
         if (transaction != null) {
             return transaction.next();
         }
-        Request request = login == null ? wire.next(Link.State.ANONYMOUS, logon) : wire.next(hasFailed ? Link.State.FAILED : pending == null ? Link.State.READY : Link.State.IN_TRANSACTION, null);
+        Request request =
+                login == null
+                        ? wire.next(Link.State.ANONYMOUS, logon)
+                        : wire.next(
+                                hasFailed
+                                        ? Link.State.FAILED
+                                        : pending == null
+                                                ? Link.State.READY
+                                                : Link.State.IN_TRANSACTION,
+                                null);
         if (request == null) {
             throw new Disconnected();
         }
@@ -186,14 +213,25 @@ public final class Session implements Runnable {
 
     /** Bolt 5.0 has the credentials in {@code HELLO}, and later versions in {@code LOGON}. */
     private void greet(Request request) {
-        if (request.kind() != (hello == null ? Request.Kind.HELLO : Request.Kind.LOGON) || !(client instanceof Client.Driver driver)) {
-            throw Status.violation("Expected %s, got %s".formatted(hello == null ? "HELLO" : "LOGON", request));
+        if (request.kind() != (hello == null ? Request.Kind.HELLO : Request.Kind.LOGON)
+                || !(client instanceof Client.Driver driver)) {
+            throw Status.violation(
+                    "Expected %s, got %s".formatted(hello == null ? "HELLO" : "LOGON", request));
         }
         Options first = hello == null ? request.options() : hello;
         if (hello != null || driver.minor().getAsInt() == 0) {
             logOn(Login.of(request.options(), Login.hidesWarnings(first, false)));
         }
-        wire.success(hello != null ? Map.of() : Map.of("server", AGENT.formatted(context.settings().version()), "connection_id", "bolt-" + new Ids(context.environment()).body(), "hints", Map.of()));
+        wire.success(
+                hello != null
+                        ? Map.of()
+                        : Map.of(
+                                "server",
+                                AGENT.formatted(context.settings().version()),
+                                "connection_id",
+                                "bolt-" + new Ids(context.environment()).body(),
+                                "hints",
+                                Map.of()));
         hello = first;
     }
 
@@ -217,27 +255,46 @@ public final class Session implements Runnable {
                 logon = logonDeadline();
                 wire.success(Map.of());
             }
-            default -> throw Status.violation("%s is not possible outside a transaction".formatted(request));
+            default ->
+                    throw Status.violation(
+                            "%s is not possible outside a transaction".formatted(request));
         }
     }
 
     private Database database(Principal principal, Login user, Options options) {
         if (options.string("imp_user").isPresent()) {
-            throw HedgerowException.of(Failure.FORBIDDEN, "Impersonation is not supported. Log on with the token of that user.");
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "Impersonation is not supported. Log on with the token of that user.");
         }
         return context.useCases().cypher().database(principal, user.user(), options.string("db"));
     }
 
     private Map<String, Object> route(Request request, Login user) {
         Database database = database(principal(user), user, request.options());
-        Members.Table table = context.members().map(members -> members.table(database.graph().id())).orElseGet(() -> {
-            String address = Options.of(request.fields().getFirst(), "the routing context").string("address").orElse(client instanceof Client.Driver driver ? driver.address() : "");
-            return new Members.Table(address, List.of(address));
-        });
-        return Map.of("ttl", ROUTING_SECONDS, "db", database.name(), "servers", List.of(
-                Map.of("role", "WRITE", "addresses", List.of(table.writer())),
-                Map.of("role", "READ", "addresses", table.all()),
-                Map.of("role", "ROUTE", "addresses", table.all())));
+        Members.Table table =
+                context.members()
+                        .map(members -> members.table(database.graph().id()))
+                        .orElseGet(() -> {
+                            String address =
+                                    Options.of(request.fields().getFirst(), "the routing context")
+                                            .string("address")
+                                            .orElse(
+                                                    client instanceof Client.Driver driver
+                                                            ? driver.address()
+                                                            : "");
+                            return new Members.Table(address, List.of(address));
+                        });
+        return Map.of(
+                "ttl",
+                ROUTING_SECONDS,
+                "db",
+                database.name(),
+                "servers",
+                List.of(
+                        Map.of("role", "WRITE", "addresses", List.of(table.writer())),
+                        Map.of("role", "READ", "addresses", table.all()),
+                        Map.of("role", "ROUTE", "addresses", table.all())));
     }
 
     private void begin(Request request, Login user) {
@@ -247,13 +304,27 @@ public final class Session implements Runnable {
         Database database = database(principal, user, options);
         isAutoCommit = request.kind() == Request.Kind.RUN;
         CypherUseCases.Settings settings = settings(options, database);
-        Optional<Duration> timeout = options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
-        var start = new LocalTransaction.Start(principal, settings, timeout, Login.hidesWarnings(options, user.hidesWarnings()));
-        boolean mayWrite = !settings.isReadOnly() && database.at() instanceof ViewAddress.Head && principal.right().includes(AccessLevel.WRITE);
-        OpenTransaction opened = context.members().filter(_ -> mayWrite && client instanceof Client.Driver)
-                .flatMap(members -> members.toWriter(database.graph().id(), user))
-                .<OpenTransaction>map(tunnel -> new RemoteTransaction(wire, tunnel, settings, context))
-                .orElseGet(() -> new LocalTransaction(context, wire, account, user, database, start));
+        Optional<Duration> timeout =
+                options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
+        var start =
+                new LocalTransaction.Start(
+                        principal,
+                        settings,
+                        timeout,
+                        Login.hidesWarnings(options, user.hidesWarnings()));
+        boolean mayWrite =
+                !settings.isReadOnly()
+                        && database.at() instanceof ViewAddress.Head
+                        && principal.right().includes(AccessLevel.WRITE);
+        OpenTransaction opened =
+                context.members()
+                        .filter(_ -> mayWrite && client instanceof Client.Driver)
+                        .flatMap(members -> members.toWriter(database.graph().id(), user))
+                        .<OpenTransaction>map(
+                                tunnel -> new RemoteTransaction(wire, tunnel, settings, context))
+                        .orElseGet(() ->
+                                new LocalTransaction(
+                                        context, wire, account, user, database, start));
         transaction = opened;
         enter(opened.handle(request));
     }
@@ -266,20 +337,30 @@ public final class Session implements Runnable {
         }
         Object isolation = metadata.entries().getOrDefault("isolation", "read committed");
         if (!"serializable".equals(isolation) && !"read committed".equals(isolation)) {
-            throw HedgerowException.of(Failure.INVALID_REQUEST, "The metadata 'isolation' is 'read committed' or 'serializable'");
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The metadata 'isolation' is 'read committed' or 'serializable'");
         }
-        return new CypherUseCases.Settings(isAutoCommit, mode.equals("r"), "serializable".equals(isolation), Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
-                Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database), inbox.cancellation());
+        return new CypherUseCases.Settings(
+                isAutoCommit,
+                mode.equals("r"),
+                "serializable".equals(isolation),
+                Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
+                Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database),
+                inbox.cancellation());
     }
 
     private void proceed(OpenTransaction open, Request request) {
-        boolean isAllowed = switch (request.kind()) {
-            case PULL, DISCARD -> true;
-            case RUN, COMMIT, ROLLBACK -> !isAutoCommit;
-            default -> false;
-        };
+        boolean isAllowed =
+                switch (request.kind()) {
+                    case PULL, DISCARD -> true;
+                    case RUN, COMMIT, ROLLBACK -> !isAutoCommit;
+                    default -> false;
+                };
         if (!isAllowed) {
-            throw Status.violation("%s is not possible before the end of the %s".formatted(request, isAutoCommit ? "result" : "transaction"));
+            throw Status.violation(
+                    "%s is not possible before the end of the %s"
+                            .formatted(request, isAutoCommit ? "result" : "transaction"));
         }
         enter(open.handle(request));
     }

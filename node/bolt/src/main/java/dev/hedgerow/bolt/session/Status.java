@@ -4,30 +4,38 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Map;
 
-/** The status codes of Neo4j for the failures of Hedgerow. Drivers repeat a transaction after a {@code TransientError}, and only then. */
+/**
+ * The status codes of Neo4j for the failures of Hedgerow. Drivers repeat a transaction after a
+ * {@code TransientError}, and only then.
+ */
 final class Status {
     static final String INVALID = "Neo.ClientError.Request.Invalid";
     static final String INVALID_FORMAT = "Neo.ClientError.Request.InvalidFormat";
     static final String UNAUTHORIZED = "Neo.ClientError.Security.Unauthorized";
 
     /** By the {@code detail} in the context of a failure. */
-    private static final Map<String, String> DETAILS = Map.ofEntries(
-            Map.entry("ProtocolViolation", INVALID),
-            Map.entry("InvalidFormat", INVALID_FORMAT),
-            named("ClientError.Transaction.InvalidBookmark"),
-            named("ClientError.Transaction.ForbiddenDueToTransactionType"),
-            named("ClientError.Database.ExistingDatabaseFound"),
-            named("ClientError.Procedure.ProcedureNotFound"),
-            named("ClientError.Schema.EquivalentSchemaRuleAlreadyExists"),
-            named("ClientError.Schema.IndexAlreadyExists"),
-            named("ClientError.Schema.ConstraintAlreadyExists"),
-            named("ClientError.Schema.IndexWithNameAlreadyExists"),
-            named("ClientError.Schema.ConstraintWithNameAlreadyExists"),
-            named("DatabaseError.Schema.ConstraintCreationFailed"),
-            named("DatabaseError.Schema.IndexDropFailed"),
-            named("DatabaseError.Schema.ConstraintDropFailed"),
-            Map.entry("UnsupportedCommand", "Neo.ClientError.Statement.UnsupportedAdministrationCommand"),
-            Map.entry("InExplicitTransaction", "Neo.DatabaseError.Transaction.TransactionStartFailed"));
+    private static final Map<String, String> DETAILS =
+            Map.ofEntries(
+                    Map.entry("ProtocolViolation", INVALID),
+                    Map.entry("InvalidFormat", INVALID_FORMAT),
+                    named("ClientError.Transaction.InvalidBookmark"),
+                    named("ClientError.Transaction.ForbiddenDueToTransactionType"),
+                    named("ClientError.Database.ExistingDatabaseFound"),
+                    named("ClientError.Procedure.ProcedureNotFound"),
+                    named("ClientError.Schema.EquivalentSchemaRuleAlreadyExists"),
+                    named("ClientError.Schema.IndexAlreadyExists"),
+                    named("ClientError.Schema.ConstraintAlreadyExists"),
+                    named("ClientError.Schema.IndexWithNameAlreadyExists"),
+                    named("ClientError.Schema.ConstraintWithNameAlreadyExists"),
+                    named("DatabaseError.Schema.ConstraintCreationFailed"),
+                    named("DatabaseError.Schema.IndexDropFailed"),
+                    named("DatabaseError.Schema.ConstraintDropFailed"),
+                    Map.entry(
+                            "UnsupportedCommand",
+                            "Neo.ClientError.Statement.UnsupportedAdministrationCommand"),
+                    Map.entry(
+                            "InExplicitTransaction",
+                            "Neo.DatabaseError.Transaction.TransactionStartFailed"));
 
     private Status() {}
 
@@ -37,7 +45,8 @@ final class Status {
 
     /** A request that the protocol does not allow. The connection is closed after the answer. */
     static HedgerowException violation(String sentence) {
-        return HedgerowException.of(Failure.INVALID_REQUEST, sentence, Map.of("detail", "ProtocolViolation"));
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST, sentence, Map.of("detail", "ProtocolViolation"));
     }
 
     static String of(HedgerowException failure) {
@@ -50,27 +59,53 @@ final class Status {
         return switch (failure.failure()) {
             case CYPHER_INVALID -> ofCypher(String.valueOf(context.get("type")));
             case ROWS_INVALID, CHECK_FAILED -> "ClientError.Schema.ConstraintValidationFailed";
-            case TRANSACTION_CONFLICT -> context.containsKey("deadlock") ? "TransientError.Transaction.DeadlockDetected" : "TransientError.Transaction.Outdated";
+            case TRANSACTION_CONFLICT ->
+                    context.containsKey("deadlock")
+                            ? "TransientError.Transaction.DeadlockDetected"
+                            : "TransientError.Transaction.Outdated";
             case LOCKED -> "TransientError.Transaction.LockAcquisitionTimeout";
-            case NOT_READY, SHUTTING_DOWN, OVERLOADED, UNAVAILABLE, NO_CAPACITY, BEHIND, DISK_FULL -> "TransientError.General.DatabaseUnavailable";
-            case GRAPH_NOT_FOUND, BRANCH_NOT_FOUND, COMMIT_NOT_FOUND, HISTORY_GONE -> "ClientError.Database.DatabaseNotFound";
+            case NOT_READY,
+                    SHUTTING_DOWN,
+                    OVERLOADED,
+                    UNAVAILABLE,
+                    NO_CAPACITY,
+                    BEHIND,
+                    DISK_FULL ->
+                    "TransientError.General.DatabaseUnavailable";
+            case GRAPH_NOT_FOUND, BRANCH_NOT_FOUND, COMMIT_NOT_FOUND, HISTORY_GONE ->
+                    "ClientError.Database.DatabaseNotFound";
             case OUTCOME_UNKNOWN -> "DatabaseError.Transaction.TransactionCommitFailed";
             case UNAUTHENTICATED -> "ClientError.Security.Unauthorized";
             case FORBIDDEN -> "ClientError.Security.Forbidden";
             case DEADLINE_EXCEEDED -> "ClientError.Transaction.TransactionTimedOut";
             case CANCELLED -> "ClientError.Transaction.Terminated";
-            case LIMIT_EXCEEDED, REQUEST_TOO_LARGE -> "ClientError.General.TransactionOutOfMemoryError";
-            case INVALID_REQUEST -> context.containsKey("readOnly") ? "ClientError.Statement.AccessMode" : "ClientError.Statement.ArgumentError";
-            default -> failure.failure().kind().ours() ? "DatabaseError.General.UnknownError" : "ClientError.Statement.SemanticError";
+            case LIMIT_EXCEEDED, REQUEST_TOO_LARGE ->
+                    "ClientError.General.TransactionOutOfMemoryError";
+            case INVALID_REQUEST ->
+                    context.containsKey("readOnly")
+                            ? "ClientError.Statement.AccessMode"
+                            : "ClientError.Statement.ArgumentError";
+            default ->
+                    failure.failure().kind().ours()
+                            ? "DatabaseError.General.UnknownError"
+                            : "ClientError.Statement.SemanticError";
         };
     }
 
-    /** @param type as openCypher names it */
+    /**
+     * @param type as openCypher names it
+     */
     private static String ofCypher(String type) {
         return switch (type) {
             case "ConstraintVerificationFailed" -> "ClientError.Schema.ConstraintValidationFailed";
             case "ProcedureError" -> "ClientError.Procedure.ProcedureCallFailed";
-            case "ArgumentError", "ArithmeticError", "EntityNotFound", "ParameterMissing", "SemanticError", "TypeError" -> "ClientError.Statement." + type;
+            case "ArgumentError",
+                    "ArithmeticError",
+                    "EntityNotFound",
+                    "ParameterMissing",
+                    "SemanticError",
+                    "TypeError" ->
+                    "ClientError.Statement." + type;
             default -> "ClientError.Statement.SyntaxError";
         };
     }

@@ -1,15 +1,15 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.SchemaRule.Command;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.hedgerow.cypher.PreparedQuery;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.cypher.SchemaRule.Command;
 /** The metadata after the last record of a result. */
 final class Summaries {
     private Summaries() {}
@@ -24,7 +24,8 @@ final class Summaries {
     }
 
     /** The counters that are not 0. */
-    static Map<String, Object> statistics(PreparedQuery.Counters counters, Optional<Command> applied) {
+    static Map<String, Object> statistics(
+            PreparedQuery.Counters counters, Optional<Command> applied) {
         var statistics = new LinkedHashMap<String, Object>();
         if (counters.equals(PreparedQuery.Counters.NONE) && applied.isEmpty()) {
             return statistics;
@@ -37,41 +38,73 @@ final class Summaries {
         statistics.put("labels-added", counters.labelsAdded());
         statistics.put("labels-removed", counters.labelsRemoved());
         statistics.values().removeIf(count -> count.equals(0L));
-        applied.ifPresent(command -> statistics.put(switch (command) {
-            case Command.Create create -> create.rule().kind().isIndex() ? "indexes-added" : "constraints-added";
-            case Command.Drop drop -> drop.isIndex() ? "indexes-removed" : "constraints-removed";
-            case Command.CreateDatabase _ -> "system-updates";
-        }, 1L));
-        statistics.put(statistics.containsKey("system-updates") ? "contains-system-updates" : "contains-updates", true);
+        applied.ifPresent(command ->
+                statistics.put(
+                        switch (command) {
+                            case Command.Create create ->
+                                    create.rule().kind().isIndex()
+                                            ? "indexes-added"
+                                            : "constraints-added";
+                            case Command.Drop drop ->
+                                    drop.isIndex() ? "indexes-removed" : "constraints-removed";
+                            case Command.CreateDatabase _ -> "system-updates";
+                        },
+                        1L));
+        statistics.put(
+                statistics.containsKey("system-updates")
+                        ? "contains-system-updates"
+                        : "contains-updates",
+                true);
         return statistics;
     }
 
     static Map<String, Object> notification(PreparedQuery.Warning warning, String cypher) {
-        String name = switch (warning.kind()) {
-            case LABEL -> "UnknownLabelWarning";
-            case RELATIONSHIP_TYPE -> "UnknownRelationshipTypeWarning";
-            case PROPERTY -> "UnknownPropertyKeyWarning";
-        };
+        String name =
+                switch (warning.kind()) {
+                    case LABEL -> "UnknownLabelWarning";
+                    case RELATIONSHIP_TYPE -> "UnknownRelationshipTypeWarning";
+                    case PROPERTY -> "UnknownPropertyKeyWarning";
+                };
         int offset = 0;
         for (int line = 1; line < warning.line(); line++) {
             offset = cypher.indexOf('\n', offset) + 1;
         }
-        return Map.of("code", "Neo.ClientNotification.Statement." + name, "title", "The graph does not have this name.", "description", warning.message(), "severity", "WARNING", "category", "UNRECOGNIZED",
-                "position", Map.of("offset", offset + warning.column() - 1, "line", warning.line(), "column", warning.column()));
+        return Map.of(
+                "code",
+                "Neo.ClientNotification.Statement." + name,
+                "title",
+                "The graph does not have this name.",
+                "description",
+                warning.message(),
+                "severity",
+                "WARNING",
+                "category",
+                "UNRECOGNIZED",
+                "position",
+                Map.of(
+                        "offset",
+                        offset + warning.column() - 1,
+                        "line",
+                        warning.line(),
+                        "column",
+                        warning.column()));
     }
 
     /**
-     * A plan as a tree. The children of a step are the step before it, and the last steps of its subqueries.
+     * A plan as a tree. The children of a step are the step before it, and the last steps of its
+     * subqueries.
      *
      * @param steps as {@link dev.hedgerow.query.QueryStream.Summary#plan} has them
      */
     static Map<String, Object> plan(List<List<@Nullable Object>> steps) {
         // the children of the newest step at each level of indentation, below a root
         var open = new ArrayList<List<Object>>(List.of(new ArrayList<>()));
-        Map<String, Object> root = operator(Arrays.asList("ProduceResults", "", null), open.getFirst());
+        Map<String, Object> root =
+                operator(Arrays.asList("ProduceResults", "", null), open.getFirst());
         for (List<@Nullable Object> step : steps) {
             String name = String.valueOf(step.getFirst());
-            int level = Math.min(open.size() - 1, (name.length() - name.stripLeading().length()) / 2);
+            int level =
+                    Math.min(open.size() - 1, (name.length() - name.stripLeading().length()) / 2);
             var children = new ArrayList<Object>();
             List<Object> siblings = open.get(level);
             if (open.size() > level + 1) {
@@ -84,14 +117,27 @@ final class Summaries {
         return root;
     }
 
-    private static Map<String, Object> operator(List<@Nullable Object> step, List<Object> children) {
+    private static Map<String, Object> operator(
+            List<@Nullable Object> step, List<Object> children) {
         var arguments = new LinkedHashMap<String, Object>();
         arguments.put("Details", String.valueOf(step.get(1)));
         if (step.get(2) instanceof Long estimate) {
             arguments.put("EstimatedRows", estimate.doubleValue());
         }
-        var operator = new LinkedHashMap<String, Object>(Map.of("operatorType", String.valueOf(step.getFirst()).strip(), "args", arguments, "identifiers", List.of(), "children", children));
-        if (step.size() > 4 && step.get(3) instanceof Long rows && step.get(4) instanceof Double milliseconds) {
+        var operator =
+                new LinkedHashMap<String, Object>(
+                        Map.of(
+                                "operatorType",
+                                String.valueOf(step.getFirst()).strip(),
+                                "args",
+                                arguments,
+                                "identifiers",
+                                List.of(),
+                                "children",
+                                children));
+        if (step.size() > 4
+                && step.get(3) instanceof Long rows
+                && step.get(4) instanceof Double milliseconds) {
             operator.put("rows", rows);
             operator.put("time", Math.round(milliseconds * 1e6));
         }

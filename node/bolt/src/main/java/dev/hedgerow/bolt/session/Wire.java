@@ -1,19 +1,22 @@
 package dev.hedgerow.bolt.session;
 
-import java.io.ByteArrayOutputStream;
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.Deadline;
-import java.time.Duration;
-import dev.hedgerow.kernel.HedgerowException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.hedgerow.bolt.packstream.PackStreamReader;
 import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.bolt.packstream.Structure;
-
 import dev.hedgerow.bolt.session.Session.Context;
-/** The requests and responses of a session. Each request gets one summary: a success, a failure, or that it was ignored. */
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and responses of a session. Each request gets one summary: a success, a failure, or
+ * that it was ignored.
+ */
 final class Wire {
     private static final int ANONYMOUS_BYTES_MAX = 64 << 10;
     private static final int SUCCESS = 0x70;
@@ -74,7 +77,12 @@ final class Wire {
         try {
             byte[] encoded = message(first, state == Link.State.ANONYMOUS ? deadline : null);
             Structure message = PackStreamReader.read(encoded, account::take);
-            var request = new Request(Request.Kind.of(message), message.fields(), encoded, account.held() - before);
+            var request =
+                    new Request(
+                            Request.Kind.of(message),
+                            message.fields(),
+                            encoded,
+                            account.held() - before);
             kind = request.kind().name();
             return request;
         } finally {
@@ -105,7 +113,8 @@ final class Wire {
         for (byte[] chunk = first; chunk.length > 0; chunk = chunk(logon)) {
             size += chunk.length;
             if (size > max) {
-                throw Status.violation("A message has at most %,d KiB. Send less at a time.".formatted(max >> 10));
+                throw Status.violation(
+                        "A message has at most %,d KiB. Send less at a time.".formatted(max >> 10));
             }
             try {
                 if (refused == null) {
@@ -127,7 +136,11 @@ final class Wire {
         if (inbox.isEmpty()) {
             out.flush();
         }
-        byte[] chunk = inbox.take(logon == null ? clock.deadline(context.settings().limits().transfer()) : logon);
+        byte[] chunk =
+                inbox.take(
+                        logon == null
+                                ? clock.deadline(context.settings().limits().transfer())
+                                : logon);
         if (chunk == null) {
             throw new Disconnected();
         }

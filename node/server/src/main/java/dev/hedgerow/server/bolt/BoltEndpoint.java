@@ -2,18 +2,18 @@ package dev.hedgerow.server.bolt;
 
 import dev.hedgerow.bolt.Admission;
 import dev.hedgerow.bolt.BoltServer;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.hedgerow.kernel.Environment;
-import io.micrometer.core.instrument.Gauge;
-import java.util.Map;
-import io.micrometer.core.instrument.MeterRegistry;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.server.rest.RestContext;
-
-import dev.hedgerow.server.node.Node;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
+import dev.hedgerow.server.node.Node;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.service.Principal;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 /** The Bolt port of a node. */
 public final class BoltEndpoint {
     private BoltEndpoint() {}
@@ -28,19 +28,46 @@ public final class BoltEndpoint {
      * @param memory for the messages and buffered rows of all connections
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_CONFIGURATION if the port is in use
      */
-    public static BoltServer open(BoltServer.Settings settings, Node node, RestContext rest, long memory, MeterRegistry meters, Environment environment) {
+    public static BoltServer open(
+            BoltServer.Settings settings,
+            Node node,
+            RestContext rest,
+            long memory,
+            MeterRegistry meters,
+            Environment environment) {
         var own = new Quota("the node", Integer.MAX_VALUE, memory);
         Map<Kind, Timer> timers = new ConcurrentHashMap<>();
-        BoltServer.Observer observer = (request, status, took) -> timers.computeIfAbsent(new Kind(request, status), kind -> timer(kind, meters)).record(took);
-        BoltServer server = BoltServer.start(settings, node.useCases(), node.membership(), principal -> admit(principal, own, rest), observer, environment);
-        Gauge.builder("hedgerow.bolt.connections", server::connections).description("Connections to the Bolt port").strongReference(true).register(meters);
-        Gauge.builder("hedgerow.bolt.buffered.bytes", own::bytes).description("Memory for large messages and buffered rows of Bolt").baseUnit("bytes").strongReference(true).register(meters);
+        BoltServer.Observer observer =
+                (request, status, took) ->
+                        timers.computeIfAbsent(
+                                        new Kind(request, status), kind -> timer(kind, meters))
+                                .record(took);
+        BoltServer server =
+                BoltServer.start(
+                        settings,
+                        node.useCases(),
+                        node.membership(),
+                        principal -> admit(principal, own, rest),
+                        observer,
+                        environment);
+        Gauge.builder("hedgerow.bolt.connections", server::connections)
+                .description("Connections to the Bolt port")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.bolt.buffered.bytes", own::bytes)
+                .description("Memory for large messages and buffered rows of Bolt")
+                .baseUnit("bytes")
+                .strongReference(true)
+                .register(meters);
         return server;
     }
 
     private static Timer timer(Kind kind, MeterRegistry meters) {
-        return Timer.builder("hedgerow.bolt.requests").description("Requests of Bolt, by their message and the status code of a failure")
-                .tag("request", kind.request()).tag("status", kind.status().isEmpty() ? "success" : kind.status()).register(meters);
+        return Timer.builder("hedgerow.bolt.requests")
+                .description("Requests of Bolt, by their message and the status code of a failure")
+                .tag("request", kind.request())
+                .tag("status", kind.status().isEmpty() ? "success" : kind.status())
+                .register(meters);
     }
 
     private static Admission.Ticket admit(Principal principal, Quota own, RestContext rest) {

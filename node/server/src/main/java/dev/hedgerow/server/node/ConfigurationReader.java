@@ -307,7 +307,12 @@ public final class ConfigurationReader {
     }
 
     private Optional<NodeConfiguration.Bolt> bolt() {
-        return value(NodeOption.BOLT_PORT).text().equals("off") ? Optional.empty() : Optional.of(new NodeConfiguration.Bolt(number(NodeOption.BOLT_PORT, 0, 65_535), given(NodeOption.BOLT_PORT).isPresent()));
+        return value(NodeOption.BOLT_PORT).text().equals("off")
+                ? Optional.empty()
+                : Optional.of(
+                        new NodeConfiguration.Bolt(
+                                number(NodeOption.BOLT_PORT, 0, 65_535),
+                                given(NodeOption.BOLT_PORT).isPresent()));
     }
 
     private Optional<DynamoDb> dynamodb(String bind) {

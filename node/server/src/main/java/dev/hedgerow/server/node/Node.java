@@ -216,9 +216,11 @@ public final class Node implements AutoCloseable {
     }
 
     /** Its cluster; empty if it runs alone. */
- public Optional<Cluster> membership() { return cluster; }
+    public Optional<Cluster> membership() {
+        return cluster;
+    }
 
- /** See {@link Cluster#lag}; empty if the node runs alone. */
+    /** See {@link Cluster#lag}; empty if the node runs alone. */
     public Optional<Duration> lag() {
         return cluster.map(Cluster::lag);
     }

@@ -86,10 +86,20 @@ public record NodeConfiguration(
      * @param bolt empty if Bolt is off
      * @param tls empty for connections in clear text
      */
-    public record ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb, Optional<Bolt> bolt, Optional<TlsOptions> tls) {
-        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) { this(bind, port, dynamodb, Optional.empty(), tls); }
+    public record ListenAddress(
+            String bind,
+            int port,
+            Optional<DynamoDb> dynamodb,
+            Optional<Bolt> bolt,
+            Optional<TlsOptions> tls) {
+        public ListenAddress(
+                String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) {
+            this(bind, port, dynamodb, Optional.empty(), tls);
+        }
 
-        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb) { this(bind, port, dynamodb, Optional.empty()); }
+        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb) {
+            this(bind, port, dynamodb, Optional.empty());
+        }
     }
 
     /**

@@ -23,10 +23,14 @@ public enum NodeOption {
             "7420",
             "0 to 65535",
             "The port of REST and the console. With 0 the node chooses a free port and prints it."),
-    BOLT_PORT("bolt-port", "7687", "0 to 65535, or off",
+    BOLT_PORT(
+            "bolt-port",
+            "7687",
+            "0 to 65535, or off",
             "The port of Bolt, the protocol of Neo4j's drivers, at the same address. With 0 the node chooses a free port and prints it. "
-            + "If this setting is not given and the port is taken, the node says so and runs without Bolt."),
-    DYNAMODB_PORT("dynamodb-port",
+                    + "If this setting is not given and the port is taken, the node says so and runs without Bolt."),
+    DYNAMODB_PORT(
+            "dynamodb-port",
             "off",
             "0 to 65535, or off",
             "The port of the DynamoDB API, at the same address. AWS's SDKs expect 8000 for a local "

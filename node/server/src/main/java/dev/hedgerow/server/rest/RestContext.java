@@ -1,6 +1,5 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -10,6 +9,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;

@@ -1,17 +1,21 @@
 package dev.hedgerow.service.session;
 
-import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.kernel.HedgerowException;
-import java.util.Map;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.graph.ViewAddress;
-
 import dev.hedgerow.cypher.SchemaRule.Command;
-/** Executes the statements of Cypher that change a schema or the catalog, for REST and Bolt. A command that changes nothing is a read. */
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.job.ChangeRule;
+import java.util.Map;
+
+/**
+ * Executes the statements of Cypher that change a schema or the catalog, for REST and Bolt. A
+ * command that changes nothing is a read.
+ */
 public final class Commands {
     private final Databases databases;
+    private final ChangeRule rules;
 
     /**
      * The context of a command.
@@ -20,7 +24,8 @@ public final class Commands {
      */
     public record Call(Principal principal, Graph graph, ViewAddress at, boolean mayWrite) {}
 
-    public Commands(Databases databases) {
+    public Commands(Databases databases, ChangeRule rules) {
+        this.rules = rules;
         this.databases = databases;
     }
 
@@ -37,7 +42,14 @@ public final class Commands {
     private boolean dispatch(Call call, Command command, boolean isDryRun) {
         return switch (command) {
             case Command.CreateDatabase create -> createDatabase(call, create, isDryRun);
-            case Command.Create _, Command.Drop _ -> throw CypherError.UNSUPPORTED_COMMAND.of("Indexes and constraints are part of the schema. Use 'hedgerow schema apply'.");
+            case Command.Create _, Command.Drop _ ->
+                    rules.apply(
+                            call.principal(),
+                            call.graph(),
+                            call.at(),
+                            command,
+                            call.mayWrite(),
+                            isDryRun);
         };
     }
 
@@ -51,11 +63,15 @@ public final class Commands {
         if (!call.mayWrite()) {
             throw readOnly();
         }
-        return isDryRun || databases.create(call.principal(), command.name(), command.ifNotExists());
+        return isDryRun
+                || databases.create(call.principal(), command.name(), command.ifNotExists());
     }
 
     /** The failure of a write in a request that only reads. */
     public static HedgerowException readOnly() {
-        return HedgerowException.of(Failure.INVALID_REQUEST, "The query changes the graph, and this request only reads", Map.of("readOnly", true));
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "The query changes the graph, and this request only reads",
+                Map.of("readOnly", true));
     }
 }

@@ -1,18 +1,19 @@
 package dev.hedgerow.service.session;
 
-import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.access.Authorizer;
-import dev.hedgerow.service.BranchUseCases;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.BranchUseCases;
+import dev.hedgerow.service.CypherUseCases.Database;
+import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.access.Authorizer;
 import java.util.Map;
 import java.util.Optional;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.graph.ViewAddress;
 
-import dev.hedgerow.service.CypherUseCases.Database;
 /** Graphs and branches under the names of Neo4j's databases. */
 public final class Databases {
     /** The default name of a user and of a database in applications. */
@@ -33,11 +34,20 @@ public final class Databases {
 
     /** See {@link dev.hedgerow.service.CypherUseCases#database}. */
     public Database resolve(Principal principal, String user, Optional<String> name) {
-        boolean isHome = name.map(text -> text.equals(HOME) || (text.equals(SYSTEM) && find(principal, SYSTEM).isEmpty())).orElse(true);
+        boolean isHome =
+                name.map(text ->
+                                text.equals(HOME)
+                                        || (text.equals(SYSTEM)
+                                                && find(principal, SYSTEM).isEmpty()))
+                        .orElse(true);
         String address = isHome ? home(principal, user) : name.orElseThrow();
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
-        Graph graph = parsed.graph().equals(HOME) && principal.right().includes(AccessLevel.WRITE) && principal.scope().isWhole()
-                ? find(principal, HOME).orElseGet(() -> createHome(principal)) : open(principal, parsed.graph());
+        Graph graph =
+                parsed.graph().equals(HOME)
+                                && principal.right().includes(AccessLevel.WRITE)
+                                && principal.scope().isWhole()
+                        ? find(principal, HOME).orElseGet(() -> createHome(principal))
+                        : open(principal, parsed.graph());
         return new Database(name.orElse(address), graph, parsed.view());
     }
 
@@ -45,7 +55,12 @@ public final class Databases {
         if (!user.isEmpty() && !user.equals(HOME)) {
             return user;
         }
-        return principal.scope().graphs().filter(some -> some.size() == 1).flatMap(only -> authorizer.name(only.getFirst())).orElse(HOME);
+        return principal
+                .scope()
+                .graphs()
+                .filter(some -> some.size() == 1)
+                .flatMap(only -> authorizer.name(only.getFirst()))
+                .orElse(HOME);
     }
 
     private Graph open(Principal principal, String graph) {
@@ -71,7 +86,9 @@ public final class Databases {
     /** Whether the caller sees the graph and branch of an address. */
     boolean exists(Principal principal, String address) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
-        return find(principal, parsed.graph()).flatMap(graph -> graph.findBranch(branch(parsed))).isPresent();
+        return find(principal, parsed.graph())
+                .flatMap(graph -> graph.findBranch(branch(parsed)))
+                .isPresent();
     }
 
     /**
@@ -84,9 +101,17 @@ public final class Databases {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         try {
             if (address.contains("@")) {
-                var _ = branches.create(principal, parsed.graph(), branch(parsed), ViewAddress.MAIN, Optional.empty());
+                var _ =
+                        branches.create(
+                                principal,
+                                parsed.graph(),
+                                branch(parsed),
+                                ViewAddress.MAIN,
+                                Optional.empty());
             } else {
-                var _ = graphs.create(principal, address, "open", "open.pg", Optional.empty());
+                var _ =
+                        graphs.create(
+                                principal, address, Schemas.OPEN, "open.pg", Optional.empty());
             }
             return true;
         } catch (HedgerowException e) {
@@ -101,13 +126,20 @@ public final class Databases {
     }
 
     static HedgerowException existing(String address) {
-        return HedgerowException.of(Failure.ALREADY_EXISTS, "The database '%s' exists already. Add IF NOT EXISTS, or choose another name.".formatted(address), Map.of("detail", "ExistingDatabaseFound"));
+        return HedgerowException.of(
+                Failure.ALREADY_EXISTS,
+                "The database '%s' exists already. Add IF NOT EXISTS, or choose another name."
+                        .formatted(address),
+                Map.of("detail", "ExistingDatabaseFound"));
     }
 
     private static String branch(ViewAddress.OfGraph address) {
         if (address.view() instanceof ViewAddress.Head(String branch)) {
             return branch;
         }
-        throw HedgerowException.of(Failure.INVALID_REQUEST, "'%s' cannot be created: a new database is GRAPH or GRAPH@BRANCH".formatted(address));
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "'%s' cannot be created: a new database is GRAPH or GRAPH@BRANCH"
+                        .formatted(address));
     }
 }

@@ -1,5 +1,6 @@
 /**
- * What the sessions of Bolt need: addresses as database names, transactions with the rights of REST, and the commands of Cypher, which REST shares.
+ * What the sessions of Bolt need: addresses as database names, transactions with the rights of
+ * REST, and the commands of Cypher, which REST shares.
  */
 @NullMarked
 package dev.hedgerow.service.session;

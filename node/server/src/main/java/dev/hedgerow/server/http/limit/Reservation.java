@@ -38,7 +38,8 @@ public final class Reservation implements AutoCloseable {
         bytes -= less;
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         shares.forEach(share -> share.quota().end(share.owner(), bytes));
         shares.clear();
     }
