@@ -1,5 +1,10 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.batch.BatchedQuery;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
+import dev.hedgerow.kernel.Failure;
+import org.jspecify.annotations.Nullable;
+
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
@@ -47,7 +52,26 @@ public final class Cypher {
      * @param environment its clock decides about deadlines and the present time
      */
     public Cypher(Environment environment) {
-        this(environment, Procedures.STANDARD);
+        this(environment, CsvSource.NONE); }
+
+    /** An engine whose queries can use {@code LOAD CSV}. */
+    public Cypher(Environment environment, CsvSource files) { this(environment, Procedures.STANDARD.with(CsvProcedure.of(files))); }
+
+    /** Where {@code LOAD CSV} reads from. It decides which URLs are allowed. Thread-safe. */
+    @FunctionalInterface public interface CsvSource {
+      /** Allows no URL. */
+      CsvSource NONE = (_, _, _) -> { throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here."); };
+
+      /** @param account pays for buffers; its checkpoint fails at the query's deadline */
+      Records open(String url, char delimiter, ResourceAccount account);
+
+      /** The records of one file. */
+      interface Records extends AutoCloseable {
+        /** The fields of the next record, with null for one that is empty and unquoted; null at the end. */
+        @Nullable List<@Nullable String> next();
+
+        @Override void close();
+      }
     }
 
     Cypher(Environment environment, Procedures procedures) {
@@ -117,7 +141,7 @@ public final class Cypher {
     }
 
     private static boolean isImpure(String function, int arguments) {
-        return function.matches("rand|randomuuid|timestamp|.*\\.(realtime|statement|transaction)")
+        return function.matches("rand|randomuuid|apoc\\.(create|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
                 || (arguments == 0 && function.matches("date|(local)?(date)?time"))
                 || (arguments == 1 && function.endsWith(".truncate"));
     }
@@ -161,18 +185,10 @@ public final class Cypher {
             Statement statement = CypherParser.parse(parts.query(), budget);
             if (statement instanceof Definition definition) {
                 return new PreparedQuery(
-                        Planned.NOTHING, definition, UsedNames.NONE, parts.mode(), environment);
+                        Planned.NOTHING, definition, null, UsedNames.NONE, parts.mode(), environment);
             }
-            var query = (Query) statement;
-            UsedNames names = QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
-            return new PreparedQuery(
-                    QueryPlanner.plan(
-                            query, new Statistics(graph, blanks, budget), procedures, budget),
-                    null,
-                    names,
-                    parts.mode(),
-                    environment);
-        } catch (StackOverflowError _) {
+            return prepare((Query) statement, parts.mode(), graph, new Statistics(graph, blanks, budget), budget);
+} catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
             throw CypherError.placed(e, Position.START);
@@ -180,4 +196,14 @@ public final class Cypher {
             account.release(treeBytes);
         }
     }
+
+private PreparedQuery prepare(Query query, QueryMode mode, GraphData graph, Statistics statistics, Budget budget) {
+      QueryAnalyzer.Analysis analysis = QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
+      BatchedQuery batches = null;
+      if (!analysis.batches().isEmpty()) {
+        if (mode == QueryMode.PROFILE) { throw CypherError.UNSUPPORTED.at(Position.START, "PROFILE does not support IN TRANSACTIONS. Use EXPLAIN."); }
+        batches = new BatchedQuery(query.parts().getFirst().clauses(), analysis.batches(), clauses -> new PreparedQuery(
+          QueryPlanner.plan(new Query(List.of(new Query.Part(clauses)), false), statistics, procedures, budget), null, null, UsedNames.NONE, QueryMode.RUN, environment));
+      }
+      return new PreparedQuery(QueryPlanner.plan(query, statistics, procedures, budget), null, batches, analysis.names(), mode, environment); }
 }

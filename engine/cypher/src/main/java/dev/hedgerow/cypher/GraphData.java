@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Property values are Boolean, Long, Double, BigDecimal, String, List, Map, the types of {@code
  * java.time} and the value types of this package. Absent properties are null.
  */
-public interface GraphData {
+public interface GraphData extends EntityReader {
     /** Stands for null where a node or relationship is expected. */
     long NONE = -1;
 
@@ -31,42 +31,6 @@ public interface GraphData {
 
     /** The relationships whose type satisfies a condition; it gets a set with the type. */
     RelationshipSet relationships(Predicate<Set<String>> types);
-
-    PropertyReader nodeProperty(String name);
-
-    PropertyReader relationshipProperty(String name);
-
-    /** The labels of a node in a stable order. */
-    Set<String> labels(long node);
-
-    /** All properties of a node that are not null. */
-    Map<String, Object> nodeProperties(long node);
-
-    String type(long relationship);
-
-    /** The node where a relationship begins. */
-    long source(long relationship);
-
-    /** The node where a relationship ends. */
-    long target(long relationship);
-
-    Map<String, Object> relationshipProperties(long relationship);
-
-    /** The text that identifies a node in every version of the graph. */
-    String nodeId(long node);
-
-    /** The text that identifies a relationship in every version of the graph. */
-    String relationshipId(long relationship);
-
-    /** The value of {@code id()}: below 2^53, and unique among the nodes of this version. */
-    default long numericNodeId(long node) {
-        return node;
-    }
-
-    /** The value of {@code id()} for a relationship; see {@link #numericNodeId}. */
-    default long numericRelationshipId(long relationship) {
-        return relationship;
-    }
 
     /**
      * A hash of the rough sizes of all types. Versions of one schema that have the same one can

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A node in a result or list. It reads the graph when it is asked. */
 public final class NodeValue {
-    private final GraphData graph;
+    private final EntityReader graph;
     private final long number;
 
-    public NodeValue(GraphData graph, long number) {
+    public NodeValue(EntityReader graph, long number) {
         this.graph = graph;
         this.number = number;
     }
@@ -24,7 +24,10 @@ public final class NodeValue {
         return graph.nodeId(number);
     }
 
-    /** The value of {@code id()}. */
+    /** Whether the graph does not have it, because a procedure made it up or it was deleted. */
+public boolean isVirtual() { return number < 0; }
+
+/** The value of {@code id()}. */
     public long numericId() {
         return graph.numericNodeId(number);
     }
@@ -43,7 +46,7 @@ public final class NodeValue {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NodeValue node && node.number == number;
+        return other instanceof NodeValue node && node.number == number && (!isVirtual() || node.graph.equals(graph));
     }
 
     @Override

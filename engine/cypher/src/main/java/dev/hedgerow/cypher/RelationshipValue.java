@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A relationship in a result or list. It reads the graph when it is asked. */
 public final class RelationshipValue {
-    private final GraphData graph;
+    private final EntityReader graph;
     private final long number;
 
-    public RelationshipValue(GraphData graph, long number) {
+    public RelationshipValue(EntityReader graph, long number) {
         this.graph = graph;
         this.number = number;
     }
@@ -23,7 +23,10 @@ public final class RelationshipValue {
         return graph.relationshipId(number);
     }
 
-    /** The value of {@code id()}. */
+    /** Whether the graph does not have it, because a procedure made it up or it was deleted. */
+public boolean isVirtual() { return number < 0; }
+
+/** The value of {@code id()}. */
     public long numericId() {
         return graph.numericRelationshipId(number);
     }
@@ -50,7 +53,7 @@ public final class RelationshipValue {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RelationshipValue relationship && relationship.number == number;
+        return other instanceof RelationshipValue relationship && relationship.number == number && (!isVirtual() || relationship.graph.equals(graph));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.function.Supplier;
+
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,6 +94,13 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     private static Set<String> names(Stream<Set<String>> sets) {
         return sets.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
+
+    /** Runs work, and undoes its changes if it fails. */
+    public <T> T atomically(Supplier<T> work) {
+      var oldNodes = new LinkedHashMap<>(nodes); var oldRelationships = new LinkedHashMap<>(relationships);
+      nodes.replaceAll((_, each) -> new Node(new TreeSet<>(each.labels), new TreeMap<>(each.properties), new ArrayList<>(each.links)));
+      relationships.replaceAll((_, each) -> new Relationship(each.type, each.source, each.target, new TreeMap<>(each.properties)));
+      try { return work.get(); } catch (HedgerowException e) { nodes.clear(); nodes.putAll(oldNodes); relationships.clear(); relationships.putAll(oldRelationships); throw e; } }
 
     /** Lists a rule in the vocabulary. Nothing enforces it. */
     public void declare(SchemaRule rule) {

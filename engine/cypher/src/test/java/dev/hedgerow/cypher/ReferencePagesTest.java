@@ -30,6 +30,7 @@ final class ReferencePagesTest {
                         - `?` marks an optional parameter. `NUMBER` is `INTEGER`, `FLOAT` or `DECIMAL`. `TEMPORAL` is any date or time.
                         - Aggregates skip nulls and accept `DISTINCT`.
                         - Other functions return null if an argument is null, except those under [Nulls and types](#nulls-and-types).
+                        - APOC's functions of lists, maps and types treat null as APOC does, mostly as an empty list or map.
                         """);
         FunctionLibrary.categories()
                 .forEach((title, signatures) -> {
@@ -51,19 +52,14 @@ final class ReferencePagesTest {
                         # Cypher procedures
 
                         Every procedure that a [Cypher](cypher.md) query can call, as in `CALL db.labels() YIELD label`.
-                        Names are case-sensitive.
+                        Names are case-sensitive, and `?` marks an optional argument. An option that is not listed is an error.
+                        A procedure runs within the deadline and memory of its query. One that writes makes its query a change.
 
                         | procedure | description |
                         |---|---|
                         """);
         for (Procedure procedure : Procedures.BUILT_IN) {
-            String signature =
-                    "%s(%s) YIELD %s"
-                            .formatted(
-                                    procedure.name(),
-                                    fields(procedure.inputs()),
-                                    fields(procedure.outputs()));
-            page.append(row(signature, procedure.description()));
+            page.append(row(procedure.signature(), procedure.description()));
         }
         GeneratedFile.assertCurrent("docs/procedures.md", page + "\n" + GENERATED);
     }
@@ -77,12 +73,6 @@ final class ReferencePagesTest {
         assertThat(new Signature("first(value: ANY, ...): ANY", ""))
                 .extracting(Signature::min, Signature::max)
                 .containsExactly(1, 1_000);
-    }
-
-    private static String fields(List<Procedure.Field> fields) {
-        return fields.stream()
-                .map(field -> field.name() + ": " + field.type())
-                .collect(joining(", "));
     }
 
     private static String row(String signature, String description) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.ast;
 
+import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import java.util.List;
@@ -39,14 +40,9 @@ public sealed interface Clause {
         }
     }
 
-    record SetProperties(List<SetItem> items) implements Clause {
+    /** {@code SET}, or {@code REMOVE}, which assigns null and removes labels. */
+record SetProperties(List<SetItem> items) implements Clause {
         public SetProperties {
-            items = List.copyOf(items);
-        }
-    }
-
-    record Remove(List<RemoveItem> items) implements Clause {
-        public Remove {
             items = List.copyOf(items);
         }
     }
@@ -98,10 +94,23 @@ public sealed interface Clause {
             Position position)
             implements Clause {}
 
+    /**
+     * {@code CALL { … } IN TRANSACTIONS}.
+     *
+     * @param rows of each batch
+     * @param concurrency the most batches that may run at a time
+     * @param retrySeconds for how long a batch is repeated after transient errors
+     * @param status the variable of {@code REPORT STATUS}
+     */
+    record InTransactions(CallSubquery call, Expression rows, Expression concurrency, Expression retrySeconds, OnError onError, @Nullable Variable status) implements Clause {
+      /** What follows a batch that fails. */
+      public enum OnError { CONTINUE, BREAK, FAIL }
+    }
+
     /** A result column of a procedure and the variable that gets its values. */
     record Yield(String column, Variable variable) {}
 
-    /** A change of {@code SET}. */
+    /** A change of {@code SET} or {@code REMOVE}. */
     sealed interface SetItem {
         /** Adjacent assignments to one entity. All values are computed before the first is set. */
         record Assignments(List<Assignment> assignments) implements SetItem {
@@ -110,7 +119,12 @@ public sealed interface Clause {
             }
         }
 
-        record Assignment(PropertyAccess target, Expression value) {}
+        /** @param target a {@link PropertyAccess}, or a {@link Subscript} for a computed name */
+      record Assignment(Expression target, Expression value) {
+        public Expression entity() { return target instanceof Subscript computed ? computed.target() : ((PropertyAccess) target).target(); }
+
+        public Expression name() { return target instanceof Subscript computed ? computed.index() : new Expression.Literal(((PropertyAccess) target).property()); }
+      }
 
         /**
          * @param replace whether properties that the map does not have are removed
@@ -118,21 +132,5 @@ public sealed interface Clause {
         record AllProperties(Variable target, Expression value, boolean replace)
                 implements SetItem {}
 
-        record Labels(Variable target, List<String> labels) implements SetItem {
-            public Labels {
-                labels = List.copyOf(labels);
-            }
-        }
-    }
-
-    /** A change of {@code REMOVE}. */
-    sealed interface RemoveItem {
-        record Property(PropertyAccess target) implements RemoveItem {}
-
-        record Labels(Variable target, List<String> labels) implements RemoveItem {
-            public Labels {
-                labels = List.copyOf(labels);
-            }
-        }
-    }
-}
+/** @param labels each gives a name or a list of names */
+      record Labels(Variable target, List<Expression> labels, boolean add) implements SetItem { public Labels { labels = List.copyOf(labels); } } } }

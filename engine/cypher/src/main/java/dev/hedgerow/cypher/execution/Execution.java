@@ -61,8 +61,7 @@ public final class Execution {
     public Execution forHelper(ResourceAccount account, Cancellation stop) {
         Budget own = budget().forHelper(account, stop);
         var call =
-                new CallContext(
-                        own,
+                new CallContext(graph, own,
                         context.clock(),
                         context.now(),
                         context.random(),

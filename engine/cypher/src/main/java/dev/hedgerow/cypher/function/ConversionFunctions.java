@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.function;
 
+import dev.hedgerow.cypher.PointValue;
+
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 
@@ -174,7 +176,7 @@ final class ConversionFunctions {
 
     private static Object text(Object value) {
         return switch (value) {
-            case String _, Number _, Boolean _, Temporal _, DurationValue _ ->
+            case String _, Number _, Boolean _, Temporal _, DurationValue _, PointValue _ ->
                     ValueFormat.of(value);
             default -> throw refusalValue("toString", value);
         };

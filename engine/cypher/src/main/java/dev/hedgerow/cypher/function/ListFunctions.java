@@ -125,7 +125,7 @@ final class ListFunctions {
         };
     }
 
-    private static Comparator<@Nullable Object> order(Budget budget) {
+    static Comparator<@Nullable Object> order(Budget budget) {
         return (left, right) -> {
             budget.step();
             budget.visit(left);
@@ -141,7 +141,7 @@ final class ListFunctions {
         return least;
     }
 
-    private static Object distinct(List<?> list, Budget budget) {
+    static Object distinct(List<?> list, Budget budget) {
         budget.admit(48L * list.size());
         var seen = new HashSet<Object>();
         var distinct = new ListValue();
@@ -154,7 +154,7 @@ final class ListFunctions {
         return distinct;
     }
 
-    private static ListValue flatten(List<?> list, int depth, ListValue flat, Budget budget) {
+    static ListValue flatten(List<?> list, int depth, ListValue flat, Budget budget) {
         for (Object each : list) {
             budget.step();
             if (depth > 0 && each instanceof List<?> inner) {
@@ -166,7 +166,7 @@ final class ListFunctions {
         return flat;
     }
 
-    private static long indexOf(List<?> list, @Nullable Object value, Budget budget) {
+    static long indexOf(List<?> list, @Nullable Object value, Budget budget) {
         for (int i = 0; i < list.size(); i++) {
             budget.step();
             budget.visit(value);

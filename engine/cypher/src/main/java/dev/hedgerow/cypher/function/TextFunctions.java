@@ -80,7 +80,7 @@ final class TextFunctions {
                 : new TextSearch(search, context.budget())::find;
     }
 
-    private static Object join(CallContext context, @Nullable Object[] arguments) {
+    static Object join(CallContext context, @Nullable Object[] arguments) {
         var joined = new StringJoiner(text("string.join", arguments[1]));
         for (Object part : Arguments.list("string.join", arguments[0])) {
             context.budget().step();
@@ -156,7 +156,7 @@ final class TextFunctions {
         return (long) text.codePointCount(0, text.length());
     }
 
-    private static String uuid(long high, long low) {
+    static String uuid(long high, long low) {
         return new UUID((high & ~0xF000L) | 0x4000L, (low & (-1L >>> 2)) | (1L << 63)).toString();
     }
 

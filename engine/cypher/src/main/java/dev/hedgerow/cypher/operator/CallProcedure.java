@@ -1,5 +1,9 @@
 package dev.hedgerow.cypher.operator;
 
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
+import dev.hedgerow.cypher.value.Reservation;
+
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -42,15 +46,16 @@ public record CallProcedure(
         return SlotBits.of(results.stream().map(Result::slot).toList());
     }
 
-    @Override
-    public String description() {
+    @Override public boolean isUpdate() { return procedure.isUpdate(); }
+
+@Override public String description() {
         return "CallProcedure " + procedure.name();
     }
 
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
         return new RowOperator(input, execution) {
-            private Batch out = execution.batch();
+            private final Reservation memory = new Reservation(execution.budget()); private Batch out = execution.batch();
             private Iterator<List<@Nullable Object>> rows =
                     List.<List<@Nullable Object>>of().iterator();
 
@@ -62,7 +67,9 @@ public record CallProcedure(
 
             @Override
             public @Nullable Batch next() {
-                int size = 0;
+                // the consumer is done with the last batch, and a result that goes on is still in memory
+if (!rows.hasNext() || rows instanceof CsvProcedure) { memory.clear(); }
+int size = 0;
                 out = execution.next(out);
                 while (size < out.capacity()) {
                     if (in != null && rows.hasNext()) {
@@ -89,15 +96,10 @@ public record CallProcedure(
                 for (CompiledExpression argument : arguments) {
                     values.add(argument.evaluator().value(execution, in, row));
                 }
-                rows = call(execution, values).iterator();
+                rows = Call.rows(procedure, values, execution, memory);
                 return true;
             }
         };
     }
 
-    /** A procedure without columns returns the row that it was called for. */
-    private List<List<@Nullable Object>> call(Execution execution, List<@Nullable Object> values) {
-        List<List<@Nullable Object>> found = procedure.body().call(execution.graph(), values);
-        return procedure.outputs().isEmpty() ? List.of(List.of()) : found;
-    }
 }

@@ -1,5 +1,12 @@
 package dev.hedgerow.cypher.operator;
 
+import java.util.Arrays;
+import dev.hedgerow.cypher.ast.DynamicLabels;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.function.Predicate;
+import java.util.Set;
+
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.NodeValue;
@@ -53,6 +60,12 @@ public record EntityScan(
 
     /** Stands for {@code id()} of the entity. */
     public static final String NUMBER = "<id>";
+
+    private static final String ALL_LABELS = "<" + DynamicLabels.HAS_ALL + ">";
+    private static final String ANY_LABEL = "<" + DynamicLabels.HAS_ANY + ">";
+
+    /** Whether a bound's property is the test of {@link DynamicLabels}, in angle brackets. */
+    public static boolean isLabels(String property) { return property.equals(ALL_LABELS) || property.equals(ANY_LABEL); }
 
     /** Whether a bound's property is one of those that find a single entity. */
     public static boolean isIdentity(String property) {
@@ -127,7 +140,9 @@ public record EntityScan(
     }
 
     private final class Scan extends RowOperator {
-        private final SlotSet carried;
+        private static final int LABELLED_MAX = 64;
+
+private final Map<List<@Nullable List<?>>, EntitySet> labelled = new HashMap<>(); private final SlotSet carried;
         private final EntitySet entities;
         private final ResourceAccount account;
         private final Reservation memory;
@@ -147,13 +162,20 @@ public record EntityScan(
             this.out = execution.batch();
             this.account = execution.budget().forStorage();
             this.memory = new Reservation(execution.budget());
-            this.entities =
-                    entity.kind() == Slot.Kind.NODE
-                            ? execution.graph().nodes(Labels.predicate(labels))
-                            : execution.graph().relationships(Labels.predicate(labels));
-        }
+            this.entities = entities(Labels.predicate(labels)); }
 
-        @Override
+      private EntitySet entities(Predicate<Set<String>> condition) { return entity.kind() == Slot.Kind.NODE ? execution.graph().nodes(condition) : execution.graph().relationships(condition); }
+
+      /** Seeks among the entities with some dynamic labels, which can have an index of their own. */
+      private Cursor seekLabelled(Map<String, ValueRange> ranges) {
+        var rest = new LinkedHashMap<>(ranges);
+        List<?> all = rest.remove(ALL_LABELS) instanceof ValueRange range ? (List<?>) range.point() : null;
+        List<?> any = rest.remove(ANY_LABEL) instanceof ValueRange range ? (List<?>) range.point() : null;
+        if (labelled.size() == LABELLED_MAX) { labelled.clear(); }
+        EntitySet selected = labelled.computeIfAbsent(Arrays.asList(all, any), _ -> entities(Labels.predicate(labels).and(names -> (all == null || names.containsAll(all)) && (any == null || !Collections.disjoint(names, any)))));
+        return rest.isEmpty() ? selected.scan() : selected.seek(rest, account); }
+
+      @Override
         public void open() {
             super.open();
             seeks = Collections.emptyIterator();
@@ -240,7 +262,8 @@ public record EntityScan(
                 }
                 execution.loseIndexOrder();
             }
-            return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, account);
+            if (ranges.containsKey(ALL_LABELS) || ranges.containsKey(ANY_LABEL)) { return seekLabelled(ranges); }
+return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, account);
         }
 
         private void begin(Batch batch) {

@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.operator;
 
+import dev.hedgerow.cypher.value.Names;
+
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
@@ -82,7 +84,8 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
             }
             Object value = bound.value().evaluator().value(execution, batch, row);
             execution.budget().visit(value);
-            ValueRange range = bound.kind().range(value);
+            if (EntityScan.isLabels(bound.property())) { ranges.putIfAbsent(bound.property(), ValueRange.point(List.copyOf(Names.all(value, execution.budget())))); continue; }
+      ValueRange range = bound.kind().range(value);
             if (range == null) {
                 return new Alternative(ranges, null, List.of());
             }

@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.optimizer;
 
+import dev.hedgerow.cypher.operator.EntityScan;
+
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData.NodeSet;
@@ -42,7 +44,10 @@ final class Cardinalities {
     /** Fewer hits in a sample say too little about the share of one value. */
     private static final int HITS_MIN = 3;
 
-    private final QueryGraph graph;
+    /** Assumed share of the entities that have a label which is computed. */
+private static final double DYNAMIC_LABEL = 0.25;
+
+private final QueryGraph graph;
     private final Statistics statistics;
     private final Map<List<Object>, Double> degrees = new HashMap<>();
 
@@ -178,7 +183,7 @@ final class Cardinalities {
         }
         double share = 1;
         for (Map.Entry<String, List<Bound>> each : byProperty.entrySet()) {
-            share *= share(sample(variable, each.getKey()), each.getValue());
+            share *= EntityScan.isLabels(each.getKey()) ? DYNAMIC_LABEL : share(sample(variable, each.getKey()), each.getValue());
         }
         return Math.max(share, 1 / size(variable));
     }

@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher.optimizer;
 
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.Procedures;
+
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -67,7 +70,7 @@ final class TotalPredicates {
 
     private static boolean deletes(Clause clause) {
         return switch (clause) {
-            case Clause.Delete _ -> true;
+            case Clause.Delete _ -> true; case Clause.CallProcedure call -> Procedures.STANDARD.find(call.name()).filter(Procedure::isUpdate).isPresent();
             case Clause.Foreach loop -> loop.clauses().stream().anyMatch(TotalPredicates::deletes);
             case Clause.CallSubquery call ->
                     call.query().parts().stream()

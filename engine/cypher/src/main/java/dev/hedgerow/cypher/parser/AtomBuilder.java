@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.parser;
 
+import java.util.Set;
+
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.CaseExpression;
@@ -202,7 +204,8 @@ final class AtomBuilder {
                         .map(each -> expressions.expression(each.expression()))
                         .toList();
         Position position = SourcePositions.of(context);
-        if (name.equalsIgnoreCase("exists")
+        if (arguments.isEmpty() && Set.of("linenumber", "file").contains(Keywords.lower(name))) { return clauses.calls().csvFunction(Keywords.lower(name), position); }
+      if (name.equalsIgnoreCase("exists")
                 && context.DISTINCT() == null
                 && arguments.size() == 1
                 && arguments.getFirst() instanceof Subquery pattern

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.parser;
 
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LoadCSVClauseContext;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -68,14 +69,13 @@ final class ClauseBuilder {
     private final PatternBuilder patterns = new PatternBuilder(this);
     private final QueryBuilder queries = new QueryBuilder(this);
     private final ExpressionBuilder expressions;
-    private int clauses;
+    private final UpdateBuilder updates; private final CallBuilder calls; private int clauses;
 
     /**
      * @param budget its deadline is the one for reading the text
      */
     ClauseBuilder(Budget budget) {
-        this.expressions = new ExpressionBuilder(this, patterns, budget);
-    }
+        this.expressions = new ExpressionBuilder(this, patterns, budget); this.updates = new UpdateBuilder(this, patterns, expressions); this.calls = new CallBuilder(this, expressions); }
 
     ExpressionBuilder expressions() {
         return expressions;
@@ -85,14 +85,17 @@ final class ClauseBuilder {
         return queries.query(context);
     }
 
+    CallBuilder calls() { return calls; }
+
     List<Clause> clauses(List<ClauseContext> contexts) {
-        return contexts.stream()
-                .flatMap(each ->
-                        each.letClause() == null
-                                ? Stream.of(clause(each))
-                                : let(each.letClause()).stream())
-                .toList();
-    }
+      var all = new ArrayList<Clause>();
+      for (int i = 0; i < contexts.size(); i++) {
+        ClauseContext each = contexts.get(i);
+        if (each.letClause() != null) { all.addAll(let(each.letClause())); }
+        else if (each.composableCommandClauses() != null) { count(each); all.addAll(new ShowBuilder(this).show(each.composableCommandClauses(), i == contexts.size() - 1)); }
+        else { all.add(clause(each)); }
+      }
+      return contexts.size() == 2 && contexts.getFirst().composableCommandClauses() != null ? ShowBuilder.inYieldOrder(all) : all; }
 
     private void count(ParserRuleContext context) {
         if (++clauses > CLAUSES_MAX) {
@@ -130,39 +133,9 @@ final class ClauseBuilder {
             case OrderBySkipLimitClauseContext sort ->
                     new Clause.With(
                             everything(sort, sort.orderBy(), sort.skip(), sort.limit()), null);
-            case SubqueryClauseContext subquery -> subquery(subquery);
-            case CallClauseContext call -> call(call);
-            default -> update(clause);
-        };
-    }
-
-    private Clause update(ParserRuleContext clause) {
-        return switch (clause) {
-            case CreateClauseContext create ->
-                    new Clause.Create(
-                            create.patternList().pattern().stream()
-                                    .map(patterns::created)
-                                    .toList());
-            case InsertClauseContext insert ->
-                    new Clause.Create(
-                            insert.insertPatternList().insertPattern().stream()
-                                    .map(patterns::inserted)
-                                    .toList());
-            case MergeClauseContext merge -> merge(merge);
-            case SetClauseContext set -> new Clause.SetProperties(changes(set));
-            case RemoveClauseContext remove ->
-                    new Clause.Remove(remove.removeItem().stream().map(this::removal).toList());
-            case DeleteClauseContext delete ->
-                    new Clause.Delete(
-                            delete.DETACH() != null,
-                            delete.expression().stream().map(expressions::expression).toList(),
-                            SourcePositions.of(delete));
-            case ForeachClauseContext each ->
-                    new Clause.Foreach(
-                            ExpressionBuilder.variable(each.variable()),
-                            expressions.expression(each.expression()),
-                            clauses(each.clause()));
-            default -> throw SourcePositions.unsupported(clause);
+            case SubqueryClauseContext subquery -> calls.subquery(subquery);
+            case CallClauseContext call -> calls.call(call); case LoadCSVClauseContext load -> calls.load(load);
+            default -> updates.update(clause);
         };
     }
 
@@ -282,7 +255,7 @@ final class ClauseBuilder {
                 expression, SourcePositions.text(context.expression()), position);
     }
 
-    private List<Projection.SortItem> order(@Nullable OrderByContext context) {
+    List<Projection.SortItem> order(@Nullable OrderByContext context) {
         return context == null
                 ? List.of()
                 : context.orderItem().stream()
@@ -301,174 +274,4 @@ final class ClauseBuilder {
         return context == null ? null : expressions.expression(context.expression());
     }
 
-    private Clause merge(MergeClauseContext context) {
-        var onCreate = new ArrayList<Clause.SetItem>();
-        var onMatch = new ArrayList<Clause.SetItem>();
-        for (MergeActionContext action : context.mergeAction()) {
-            (action.CREATE() != null ? onCreate : onMatch).addAll(changes(action.setClause()));
-        }
-        return new Clause.Merge(patterns.created(context.pattern()), onCreate, onMatch);
-    }
-
-    private List<Clause.SetItem> changes(SetClauseContext context) {
-        var items = new ArrayList<Clause.SetItem>();
-        var adjacent = new ArrayList<Clause.SetItem.Assignment>();
-        for (SetItemContext item : context.setItem()) {
-            Clause.SetItem.Assignment next =
-                    item instanceof SetPropContext property
-                            ? new Clause.SetItem.Assignment(
-                                    property(expressions.expression(property.expression2()), item),
-                                    expressions.expression(property.expression()))
-                            : null;
-            if (!adjacent.isEmpty()
-                    && (next == null
-                            || !next.target()
-                                    .target()
-                                    .equals(adjacent.getFirst().target().target()))) {
-                items.add(new Clause.SetItem.Assignments(adjacent));
-                adjacent.clear();
-            }
-            if (next == null) {
-                items.add(change(item));
-            } else {
-                adjacent.add(next);
-            }
-        }
-        if (!adjacent.isEmpty()) {
-            items.add(new Clause.SetItem.Assignments(adjacent));
-        }
-        return items;
-    }
-
-    private Clause.SetItem change(SetItemContext context) {
-        return switch (context) {
-            case SetPropsContext replace ->
-                    new Clause.SetItem.AllProperties(
-                            ExpressionBuilder.variable(replace.variable()),
-                            expressions.expression(replace.expression()),
-                            true);
-            case AddPropContext add ->
-                    new Clause.SetItem.AllProperties(
-                            ExpressionBuilder.variable(add.variable()),
-                            expressions.expression(add.expression()),
-                            false);
-            case SetLabelsIsContext labels ->
-                    new Clause.SetItem.Labels(
-                            ExpressionBuilder.variable(labels.variable()),
-                            labels(labels.nodeLabelsIs()));
-            case SetLabelsContext labels ->
-                    new Clause.SetItem.Labels(
-                            ExpressionBuilder.variable(labels.variable()),
-                            labels(labels.nodeLabels()));
-            default -> throw SourcePositions.unsupported(context);
-        };
-    }
-
-    private Clause.RemoveItem removal(RemoveItemContext context) {
-        return switch (context) {
-            case RemovePropContext property ->
-                    new Clause.RemoveItem.Property(
-                            property(expressions.expression(property.expression2()), context));
-            case RemoveLabelsIsContext labels ->
-                    new Clause.RemoveItem.Labels(
-                            ExpressionBuilder.variable(labels.variable()),
-                            labels(labels.nodeLabelsIs()));
-            case RemoveLabelsContext labels ->
-                    new Clause.RemoveItem.Labels(
-                            ExpressionBuilder.variable(labels.variable()),
-                            labels(labels.nodeLabels()));
-            default -> throw SourcePositions.unsupported(context);
-        };
-    }
-
-    private static PropertyAccess property(Expression expression, ParserRuleContext context) {
-        if (expression instanceof PropertyAccess property) {
-            return property;
-        }
-        throw CypherError.UNEXPECTED_SYNTAX.at(
-                SourcePositions.of(context), "Name a property, like 'person.name'.");
-    }
-
-    private static List<String> labels(ParserRuleContext context) {
-        return context.getRuleContexts(ParserRuleContext.class).stream()
-                .map(each ->
-                        switch (each) {
-                            case SymbolicNameStringContext name -> ExpressionBuilder.name(name);
-                            case LabelTypeContext label ->
-                                    ExpressionBuilder.name(label.symbolicNameString());
-                            default -> throw SourcePositions.unsupported(each);
-                        })
-                .toList();
-    }
-
-    private Clause subquery(SubqueryClauseContext context) {
-        if (context.subqueryInTransactionsParameters() != null) {
-            throw SourcePositions.unsupported(context.subqueryInTransactionsParameters());
-        }
-        SubqueryScopeContext scope = context.subqueryScope();
-        return new Clause.CallSubquery(
-                query(context.queryWithLocalDefinitions()),
-                scope == null
-                        ? (beginsWithImport(context.queryWithLocalDefinitions()) ? null : List.of())
-                        : scope.variable().stream().map(ExpressionBuilder::variable).toList(),
-                scope != null && scope.TIMES() != null,
-                context.OPTIONAL() != null,
-                SourcePositions.of(context));
-    }
-
-    /** Only a written {@code WITH} imports variables, not the clauses that are rewritten to one. */
-    private static boolean beginsWithImport(QueryWithLocalDefinitionsContext context) {
-        UnionContext union = context.nextStatement().regularQuery(0).union();
-        return union != null
-                && union.singleQuery().stream()
-                        .anyMatch(each ->
-                                !each.clause().isEmpty() && each.clause(0).withClause() != null);
-    }
-
-    private Clause call(CallClauseContext context) {
-        Clause call = procedure(context);
-        if (context.OPTIONAL() == null) {
-            return call;
-        }
-        Position position = SourcePositions.of(context);
-        var result =
-                new Clause.Return(
-                        QueryBuilder.projection(
-                                !context.procedureResultItem().isEmpty(), List.of(), position));
-        return new Clause.CallSubquery(
-                new Query(List.of(new Query.Part(List.of(call, result))), false),
-                List.of(),
-                true,
-                true,
-                position);
-    }
-
-    private Clause procedure(CallClauseContext context) {
-        return new Clause.CallProcedure(
-                ExpressionBuilder.qualified(
-                        context.procedureName().namespace(),
-                        context.procedureName().symbolicNameString()),
-                context.LPAREN() == null
-                        ? null
-                        : context.procedureArgument().stream()
-                                .map(each -> expressions.expression(each.expression()))
-                                .toList(),
-                context.YIELD() == null || context.TIMES() != null
-                        ? null
-                        : context.procedureResultItem().stream()
-                                .map(ClauseBuilder::yieldItem)
-                                .toList(),
-                context.TIMES() != null,
-                where(context.whereClause()),
-                SourcePositions.of(context));
-    }
-
-    private static Clause.Yield yieldItem(ProcedureResultItemContext context) {
-        return new Clause.Yield(
-                ExpressionBuilder.name(context.yieldItemName),
-                ExpressionBuilder.variable(
-                        context.yieldItemAlias != null
-                                ? context.yieldItemAlias
-                                : context.yieldItemName));
-    }
 }

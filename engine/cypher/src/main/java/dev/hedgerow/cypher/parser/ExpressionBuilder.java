@@ -63,13 +63,13 @@ final class ExpressionBuilder {
     /** The work for an expression, in steps of the budget. */
     private static final int EXPRESSION_STEPS = 64;
 
-    private final PatternBuilder patterns;
+    
     private final AtomBuilder primaries;
     private final Budget budget;
 
     ExpressionBuilder(ClauseBuilder clauses, PatternBuilder patterns, Budget budget) {
         this.budget = budget;
-        this.patterns = patterns;
+        
         this.primaries = new AtomBuilder(clauses, patterns, this);
     }
 
@@ -159,8 +159,7 @@ final class ExpressionBuilder {
             case LabelComparisonContext labels ->
                     negated(
                             labels.NOT() != null,
-                            new LabelPredicate(
-                                    operand, patterns.labels(labels.labelExpression4()), position),
+                            LabelBuilder.of(labels.labelExpression4(), operand, this).predicate(operand, position),
                             position);
             case TypeComparisonContext typed ->
                     negated(

@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher.parser;
 
+import java.util.stream.Stream;
+
+import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Expression;
@@ -52,9 +55,9 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShortestPathPatternCo
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 
-/** Builds patterns and label expressions. */
+/** Builds patterns. */
 final class PatternBuilder {
-    private static final int SELECTED_MAX = 10_000;
+    
 
     private final ClauseBuilder clauses;
     private int unnamed;
@@ -202,7 +205,7 @@ final class PatternBuilder {
                 chain.path(),
                 chain.nodes(),
                 List.of(only.length() == null ? quantified(only, new Length(1, 1)) : only),
-                new Selector(kind, 1, true),
+                new Selector(kind, 1, true, null),
                 Mode.TRAIL,
                 chain.where(),
                 chain.position());
@@ -212,41 +215,14 @@ final class PatternBuilder {
         return switch (context) {
             case null -> Selector.ALL;
             case AllPathContext _ -> Selector.ALL;
-            case AnyPathContext any ->
-                    new Selector(
-                            Selector.Kind.SHORTEST,
-                            count(any.nonNegativeIntegerSpecification(), any),
-                            false);
-            case AnyShortestPathContext any ->
-                    new Selector(
-                            Selector.Kind.SHORTEST,
-                            count(any.nonNegativeIntegerSpecification(), any),
-                            false);
-            case AllShortestPathContext _ -> new Selector(Selector.Kind.SHORTEST_GROUPS, 1, false);
-            case ShortestGroupContext groups ->
-                    new Selector(
-                            Selector.Kind.SHORTEST_GROUPS,
-                            count(groups.nonNegativeIntegerSpecification(), groups),
-                            false);
-            default -> throw SourcePositions.unsupported(context);
-        };
-    }
+            case AnyPathContext _, AnyShortestPathContext _ -> counted(Selector.Kind.SHORTEST, context);
+      case AllShortestPathContext _, ShortestGroupContext _ -> counted(Selector.Kind.SHORTEST_GROUPS, context);
+      default -> throw SourcePositions.unsupported(context); }; }
 
-    private static int count(
-            @Nullable NonNegativeIntegerSpecificationContext context, ParserRuleContext whole) {
-        if (context == null) {
-            return 1;
-        }
-        if (context.UNSIGNED_DECIMAL_INTEGER() == null) {
-            throw SourcePositions.unsupported(context);
-        }
-        int count = integer(context.UNSIGNED_DECIMAL_INTEGER().getSymbol());
-        if (count < 1 || count > SELECTED_MAX) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.at(
-                    SourcePositions.of(whole), "Ask for 1 to %,d paths.".formatted(SELECTED_MAX));
-        }
-        return count;
-    }
+    private static Selector counted(Selector.Kind kind, PathPatternPrefixContext context) {
+      NonNegativeIntegerSpecificationContext count = context.getRuleContext(NonNegativeIntegerSpecificationContext.class, 0);
+      if (count == null || count.parameter() != null) { return new Selector(kind, 1, false, count == null ? null : ExpressionBuilder.parameter(count.parameter())); }
+      return Selector.of(kind, (long) integer(count.getStart()), SourcePositions.of(context)); }
 
     /** Builds a path pattern from nodes, relationships and quantifiers in their order. */
     Pattern chain(@Nullable String path, ParserRuleContext context, Mode mode) {
@@ -260,8 +236,7 @@ final class PatternBuilder {
             return path == null ? inner : inner.withPath(path);
         }
         var nodes = new ArrayList<NodePattern>();
-        var relationships = new ArrayList<RelationshipPattern>();
-        for (ParserRuleContext child : context.getRuleContexts(ParserRuleContext.class)) {
+        var relationships = new ArrayList<RelationshipPattern>(); var predicates = new ArrayList<Expression>(); for (ParserRuleContext child : context.getRuleContexts(ParserRuleContext.class)) {
             boolean afterNode = nodes.size() > relationships.size();
             switch (child) {
                 case NodePatternContext node when !afterNode -> nodes.add(node(node));
@@ -274,17 +249,16 @@ final class PatternBuilder {
                     if (!afterNode) {
                         nodes.add(anyNode(group));
                     }
-                    relationships.add(repeated(group, mode));
-                }
+                    relationships.add(repeated(group, mode)); }
+      case ParenthesizedPathContext part when !afterNode && part.pattern().variable() == null -> { Pattern inner = parenthesized(part, mode); nodes.addAll(inner.nodes()); relationships.addAll(inner.relationships()); Stream.ofNullable(inner.where()).forEach(predicates::add); }
                 default -> throw SourcePositions.unsupported(context);
             }
         }
         if (nodes.size() == relationships.size()) {
             nodes.add(anyNode(context));
         }
-        return new Pattern(
-                path, nodes, relationships, Selector.ALL, mode, null, SourcePositions.of(context));
-    }
+        var chain = new Pattern(path, nodes, relationships, Selector.ALL, mode, null, SourcePositions.of(context));
+      for (Expression predicate : predicates) { chain = chain.and(predicate); } return chain; }
 
     private Pattern parenthesized(ParenthesizedPathContext context, Mode mode) {
         PatternContext inner = context.pattern();
@@ -333,28 +307,15 @@ final class PatternBuilder {
     }
 
     private NodePattern node(NodePatternContext context) {
-        return new NodePattern(
-                variable(context.variable(), " node"),
-                labels(context.labelExpression()),
-                properties(context.properties()),
-                context.expression() == null
-                        ? null
-                        : clauses.expressions().expression(context.expression()),
-                SourcePositions.of(context));
-    }
+      var node = new Variable(variable(context.variable(), " node"), SourcePositions.of(context));
+      LabelBuilder.Condition labels = LabelBuilder.of(context.labelExpression(), node, clauses.expressions());
+      return new NodePattern(node.name(), labels.constant(), properties(context.properties()), labels.and(clauses.expressions().optional(context.expression()), node.position()), node.position()); }
 
     private RelationshipPattern relationship(RelationshipPatternContext context) {
-        return new RelationshipPattern(
-                variable(context.variable(), " relationship"),
-                labels(context.labelExpression()),
-                properties(context.properties()),
-                context.expression() == null
-                        ? null
-                        : clauses.expressions().expression(context.expression()),
-                direction(context.leftArrow() != null, context.rightArrow() != null),
-                context.pathLength() == null ? null : length(context.pathLength()),
-                SourcePositions.of(context));
-    }
+      var relationship = new Variable(variable(context.variable(), " relationship"), SourcePositions.of(context));
+      LabelBuilder.Condition types = LabelBuilder.of(context.labelExpression(), relationship, clauses.expressions());
+      return new RelationshipPattern(relationship.name(), types.constant(), properties(context.properties()), types.and(clauses.expressions().optional(context.expression()), relationship.position()),
+        direction(context.leftArrow() != null, context.rightArrow() != null), context.pathLength() == null ? null : length(context.pathLength()), relationship.position()); }
 
     private static RelationshipPattern quantified(RelationshipPattern one, Length length) {
         return new RelationshipPattern(
@@ -423,38 +384,4 @@ final class PatternBuilder {
         return clauses.expressions().map(context.map());
     }
 
-    @Nullable LabelExpression labels(@Nullable LabelExpressionContext context) {
-        return context == null ? null : labels(context.labelExpression4());
     }
-
-    LabelExpression labels(LabelExpression4Context context) {
-        List<LabelExpression> operands =
-                context.labelExpression3().stream().map(this::labels).toList();
-        return operands.size() == 1 ? operands.getFirst() : new LabelExpression.Or(operands);
-    }
-
-    private LabelExpression labels(LabelExpression3Context context) {
-        List<LabelExpression> operands =
-                context.labelExpression2().stream().map(this::labels).toList();
-        return operands.size() == 1 ? operands.getFirst() : new LabelExpression.And(operands);
-    }
-
-    private LabelExpression labels(LabelExpression2Context context) {
-        LabelExpression labels = labels(context.labelExpression1());
-        return context.EXCLAMATION_MARK().size() % 2 == 0
-                ? labels
-                : new LabelExpression.Not(labels);
-    }
-
-    private LabelExpression labels(LabelExpression1Context context) {
-        Position position = SourcePositions.of(context);
-        return switch (context) {
-            case LabelNameContext name ->
-                    new LabelExpression.Name(
-                            ExpressionBuilder.name(name.symbolicNameString()), position);
-            case AnyLabelContext _ -> new LabelExpression.Any();
-            case ParenthesizedLabelExpressionContext inner -> labels(inner.labelExpression4());
-            default -> throw SourcePositions.unsupported(context);
-        };
-    }
-}

@@ -1,5 +1,11 @@
 package dev.hedgerow.cypher.plan;
 
+import dev.hedgerow.cypher.ast.DynamicLabels;
+import dev.hedgerow.cypher.value.Names;
+import java.util.Objects;
+import java.util.stream.Stream;
+import dev.hedgerow.cypher.update.WrittenLabels;
+
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -83,7 +89,7 @@ final class UpdatePlanner {
             } else if (seen.add(node.variable())) {
                 nodes.add(
                         new Creation.Node(
-                                slot, names(node.labels()), properties(node.properties(), scope)));
+                                slot, labels(node.labels(), node.where(), scope), properties(node.properties(), scope)));
             }
         }
         var relationships = new ArrayList<Creation.Relationship>();
@@ -95,7 +101,7 @@ final class UpdatePlanner {
             relationships.add(
                     new Creation.Relationship(
                             scope.slot(each.variable()),
-                            names(each.types()).iterator().next(),
+                            labels(each.types(), each.where(), scope),
                             incoming ? right : left,
                             incoming ? left : right,
                             properties(each.properties(), scope)));
@@ -130,13 +136,14 @@ final class UpdatePlanner {
         return map == null ? null : expressions.compile(map, scope);
     }
 
-    private static Set<String> names(@Nullable LabelExpression labels) {
-        return labels == null
-                ? Set.of()
-                : labels.names()
-                        .map(LabelExpression.Name::name)
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
+    private WrittenLabels labels(@Nullable LabelExpression constant, @Nullable Expression predicate, Scope scope) {
+      Stream<Expression> names = constant == null ? Stream.empty() : constant.names().map(each -> new Literal(each.name()));
+      return labels(Stream.concat(names, Objects.requireNonNull(DynamicLabels.required(predicate)).stream()).toList(), scope); }
+
+    private WrittenLabels labels(List<Expression> labels, Scope scope) {
+      var constant = new LinkedHashSet<String>(); var dynamic = new ArrayList<CompiledExpression>();
+      for (Expression each : labels) { if (each instanceof Literal(String name)) { constant.add(Names.one(name)); } else { dynamic.add(expressions.compile(each, scope)); } }
+      return new WrittenLabels(constant, dynamic); }
 
     /** Builds the path of a created pattern. */
     private Scope path(Pattern pattern, Scope scope) {
@@ -199,8 +206,7 @@ final class UpdatePlanner {
                                 new NodePattern(
                                         each.variable(),
                                         each.labels(),
-                                        asStored(each.properties()),
-                                        null,
+                                        asStored(each.properties()), each.where(),
                                         each.position()))
                         .toList(),
                 pattern.relationships().stream()
@@ -208,8 +214,7 @@ final class UpdatePlanner {
                                 new RelationshipPattern(
                                         each.variable(),
                                         each.types(),
-                                        asStored(each.properties()),
-                                        null,
+                                        asStored(each.properties()), each.where(),
                                         each.direction(),
                                         null,
                                         each.position()))
@@ -244,9 +249,9 @@ final class UpdatePlanner {
                             case Clause.SetItem.Assignments(var all) ->
                                     new PropertyChange.Assignments(
                                             expressions.compile(
-                                                    all.getFirst().target().target(), scope),
+                                                    all.getFirst().entity(), scope),
                                             all.stream()
-                                                    .map(each -> each.target().property())
+                                                    .map(each -> expressions.compile(each.name(), scope))
                                                     .toList(),
                                             all.stream()
                                                     .map(each ->
@@ -258,38 +263,9 @@ final class UpdatePlanner {
                                             expressions.compile(target, scope),
                                             expressions.compile(value, scope),
                                             replace);
-                            case Clause.SetItem.Labels(var target, List<String> labels) ->
-                                    new PropertyChange.Labels(
-                                            expressions.compile(target, scope),
-                                            new LinkedHashSet<>(labels),
-                                            true);
-                        })
-                .toList();
-    }
+                            case Clause.SetItem.Labels(var target, var labels, boolean add) -> new PropertyChange.Labels(expressions.compile(target, scope), labels(labels, scope), add); }).toList(); }
 
-    void remove(List<Clause.RemoveItem> items, Scope scope) {
-        List<PropertyChange> changes =
-                items.stream()
-                        .<PropertyChange>map(item ->
-                                switch (item) {
-                                    case Clause.RemoveItem.Property(var target) ->
-                                            new PropertyChange.Assignments(
-                                                    expressions.compile(target.target(), scope),
-                                                    List.of(target.property()),
-                                                    List.of(
-                                                            expressions.compile(
-                                                                    new Literal(null), scope)));
-                                    case Clause.RemoveItem.Labels(var target, var labels) ->
-                                            new PropertyChange.Labels(
-                                                    expressions.compile(target, scope),
-                                                    new LinkedHashSet<>(labels),
-                                                    false);
-                                })
-                        .toList();
-        steps.add(new SetProperties(changes));
-    }
-
-    void delete(Clause.Delete delete, Scope scope) {
+void delete(Clause.Delete delete, Scope scope) {
         steps.add(
                 new Delete(
                         delete.detach(),

@@ -1,65 +1,30 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.GraphData;
-import dev.hedgerow.cypher.GraphVocabulary;
-import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The procedures that queries can call. */
 @FunctionalInterface
 public interface Procedures {
+    /** The procedures that every graph has, by name. */
+    List<Procedure> BUILT_IN = Stream.of(DatabaseProcedures.all(), MetaProcedures.all(), RuleProcedures.all(), WriteProcedures.all(), List.of(NodeMerge.PROCEDURE), PathProcedures.all())
+        .flatMap(List::stream).sorted(Comparator.comparing(Procedure::name)).toList();
+
+    /** Finds the {@link #BUILT_IN} procedures and the hidden ones, except that of {@code LOAD CSV}. */
+    Procedures STANDARD = of(Stream.of(BUILT_IN, ShowProcedures.all(), DetachedValues.all()).flatMap(List::stream));
+
     /** The procedure with a name, which has to have the right case. */
     Optional<Procedure> find(String name);
 
-    /** The procedures that every graph has. They list names, as tools for Neo4j expect. */
-    List<Procedure> BUILT_IN =
-            List.of(
-                    names(
-                            "db.labels",
-                            "The node types and interfaces of the schema.",
-                            "label",
-                            GraphVocabulary::labels),
-                    names(
-                            "db.relationshipTypes",
-                            "The edge types of the schema.",
-                            "relationshipType",
-                            GraphVocabulary::relationshipTypes),
-                    names(
-                            "db.propertyKeys",
-                            "The names of all properties of the schema.",
-                            "propertyKey",
-                            Procedures::properties));
+    /** These procedures and one more. */
+    default Procedures with(Procedure added) { return name -> name.equals(added.name()) ? Optional.of(added) : find(name); }
 
-    /** Finds the {@link #BUILT_IN} procedures. */
-    Procedures STANDARD =
-            name -> BUILT_IN.stream().filter(each -> each.name().equals(name)).findFirst();
-
-    private static Procedure names(
-            String name,
-            String description,
-            String column,
-            Function<GraphVocabulary, Collection<String>> names) {
-        return new Procedure(
-                name,
-                description,
-                List.of(),
-                List.of(new Procedure.Field(column, "STRING", false)),
-                (graph, _) -> rows(graph, names));
-    }
-
-    private static List<List<@Nullable Object>> rows(
-            GraphData graph, Function<GraphVocabulary, Collection<String>> names) {
-        return new TreeSet<>(names.apply(graph.vocabulary()))
-                .stream().map(each -> List.<@Nullable Object>of(each)).toList();
-    }
-
-    private static Collection<String> properties(GraphVocabulary vocabulary) {
-        var names = new TreeSet<>(vocabulary.nodeProperties());
-        names.addAll(vocabulary.relationshipProperties());
-        return names;
+    private static Procedures of(Stream<Procedure> all) {
+        Map<String, Procedure> byName = all.collect(Collectors.toUnmodifiableMap(Procedure::name, each -> each));
+        return name -> Optional.ofNullable(byName.get(name));
     }
 }

@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher.semantic;
 
+import java.util.ArrayList;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
+
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Clause;
@@ -23,6 +26,14 @@ public final class QueryAnalyzer {
     private final ProjectionAnalyzer projections;
     private final ProcedureCheck procedures;
 
+    private final List<BatchScope> batches = new ArrayList<>();
+
+    /** @param batches for each {@code IN TRANSACTIONS}, in their order */
+    public record Analysis(UsedNames names, List<BatchScope> batches) {}
+
+    /** The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery. */
+    public record BatchScope(List<String> variables, List<String> columns) {}
+
     private QueryAnalyzer(GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         this.names = new NameCheck(vocabulary);
         this.expressions = new ExpressionAnalyzer(this, names, budget);
@@ -37,11 +48,11 @@ public final class QueryAnalyzer {
      * @param budget its deadline is the one for the check
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for the first error
      */
-    public static UsedNames check(
+    public static Analysis check(
             Query query, GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
-        return analyzer.names.used();
+        return new Analysis(analyzer.names.used(), List.copyOf(analyzer.batches));
     }
 
     PatternAnalyzer patterns() {
@@ -81,12 +92,11 @@ public final class QueryAnalyzer {
         }
     }
 
-    private static boolean changesGraph(Clause clause) {
-        return isUpdate(clause)
+    private boolean changesGraph(Clause clause) { return isUpdate(clause) || (clause instanceof Clause.CallProcedure procedure && procedures.isUpdate(procedure))
                 || (clause instanceof Clause.CallSubquery call
                         && call.query().parts().stream()
                                 .flatMap(each -> each.clauses().stream())
-                                .anyMatch(QueryAnalyzer::changesGraph));
+                                .anyMatch(this::changesGraph));
     }
 
     private static boolean isUpdate(Clause clause) {
@@ -94,7 +104,7 @@ public final class QueryAnalyzer {
             case Clause.Create _,
                     Clause.Merge _,
                     Clause.SetProperties _,
-                    Clause.Remove _,
+                    
                     Clause.Delete _,
                     Clause.Foreach _ ->
                     true;
@@ -110,7 +120,7 @@ public final class QueryAnalyzer {
     private List<String> query(Query query, Function<Query.Part, Variables> outer, Place place) {
         List<String> columns = null;
         for (Query.Part part : query.parts()) {
-            Variables variables = outer.apply(part).copy();
+            checkBatches(part, place == Place.QUERY && query.parts().size() == 1); Variables variables = outer.apply(part).copy();
             List<String> returned = part(part, variables, place);
             if (columns != null && !Set.copyOf(columns).equals(Set.copyOf(returned))) {
                 throw CypherError.DIFFERENT_COLUMNS_IN_UNION.at(
@@ -122,6 +132,14 @@ public final class QueryAnalyzer {
         }
         return columns == null ? List.of() : columns;
     }
+
+    private void checkBatches(Query.Part part, boolean isWholeQuery) {
+      boolean hasWritten = false;
+      for (Clause clause : part.clauses()) {
+        if (clause instanceof Clause.InTransactions batched && (hasWritten || !isWholeQuery)) {
+          throw CypherError.INVALID_CLAUSE_COMPOSITION.at(batched.call().position(), "IN TRANSACTIONS cannot be in a subquery or UNION, or follow a clause that writes."); }
+        hasWritten |= changesGraph(clause);
+      } }
 
     private List<String> part(Query.Part part, Variables variables, Place place) {
         List<Clause> clauses = part.clauses();
@@ -145,7 +163,7 @@ public final class QueryAnalyzer {
                 columns = projections.check(projection, null, variables);
             } else if (clause instanceof Clause.CallProcedure call) {
                 List<String> yielded = procedures.check(call, variables, clauses.size() == 1);
-                if (last && clauses.size() > 1 && !yielded.isEmpty() && place != Place.EXPRESSION) {
+                boolean isWholeQuery = clauses.size() == 1 && !call.name().equals(CsvProcedure.NAME); if (last && !isWholeQuery && !yielded.isEmpty() && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             call.position(), "A query that reads ends with RETURN.");
                 }
@@ -154,8 +172,7 @@ public final class QueryAnalyzer {
                 clause(clause, variables);
                 boolean ends =
                         isUpdate(clause)
-                                || (clause instanceof Clause.CallSubquery call
-                                        && !call.query().parts().getFirst().returnsRows());
+                                || ((clause instanceof Clause.InTransactions batched ? batched.call() : clause) instanceof Clause.CallSubquery call && !call.query().parts().getFirst().returnsRows());
                 if (last && !ends && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             position(clause), "A query that reads ends with RETURN.");
@@ -192,15 +209,6 @@ public final class QueryAnalyzer {
                 onMatch.forEach(each -> change(each, variables));
             }
             case Clause.SetProperties(var items) -> items.forEach(each -> change(each, variables));
-            case Clause.Remove(var items) -> {
-                for (Clause.RemoveItem item : items) {
-                    switch (item) {
-                        case Clause.RemoveItem.Property(var target) ->
-                                expressions.check(target, variables);
-                        case Clause.RemoveItem.Labels(var target, _) -> variables.type(target);
-                    }
-                }
-            }
             case Clause.Delete delete -> delete(delete, variables);
             case Clause.Foreach(var variable, Expression list, var clauses) -> {
                 if (!clauses.stream().allMatch(QueryAnalyzer::isUpdate)) {
@@ -212,7 +220,7 @@ public final class QueryAnalyzer {
                 Variables inner = variables.with(variable);
                 clauses.forEach(each -> clause(each, inner));
             }
-            case Clause.CallSubquery call -> subquery(call, variables);
+            case Clause.CallSubquery call -> subquery(call, variables); case Clause.InTransactions batched -> inTransactions(batched, variables);
             case Clause.CallProcedure _, Clause.Return _ ->
                     throw new IllegalStateException("Not an inner clause: " + clause);
         }
@@ -222,7 +230,7 @@ public final class QueryAnalyzer {
         switch (item) {
             case Clause.SetItem.Assignments(var assignments) -> {
                 for (Clause.SetItem.Assignment each : assignments) {
-                    names.addWritten(each.target().property());
+                    addWritten(each.name());
                     expressions.check(each.target(), variables);
                     expressions.check(each.value(), variables);
                 }
@@ -231,12 +239,18 @@ public final class QueryAnalyzer {
                 variables.type(target);
                 expressions.check(value, variables);
             }
-            case Clause.SetItem.Labels(var target, var labels) -> {
-                variables.type(target);
-                labels.forEach(names::addWritten);
-            }
-        }
-    }
+            case Clause.SetItem.Labels(var target, var labels, _) -> { variables.type(target); for (Expression label : labels) { addWritten(label); expressions.check(label, variables); } } } }
+
+    private void addWritten(Expression name) { if (name instanceof Expression.Literal(String text)) { names.addWritten(text); } }
+
+    private void inTransactions(Clause.InTransactions clause, Variables variables) {
+      for (Expression setting : List.of(clause.rows(), clause.concurrency(), clause.retrySeconds())) { expressions.check(setting, new Variables()); }
+      variables.dropHidden();
+      List<String> before = variables.names();
+      subquery(clause.call(), variables);
+      List<String> after = variables.names();
+      batches.add(new BatchScope(before, after.subList(before.size(), after.size())));
+      if (clause.status() != null) { variables.declare(clause.status().name(), StaticType.MAP, clause.status().position()); } }
 
     private void delete(Clause.Delete delete, Variables variables) {
         for (Expression entity : delete.entities()) {

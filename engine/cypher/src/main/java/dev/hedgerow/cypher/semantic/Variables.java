@@ -105,6 +105,9 @@ final class Variables {
                 .toList();
     }
 
+    /** Forgets the variables that the query does not name. */
+    void dropHidden() { types.keySet().removeIf(name -> name.startsWith(" ")); }
+
     void replaceBy(Variables others) {
         types.clear();
         types.putAll(others.types);

@@ -28,12 +28,12 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
     }
 
     /** A node to create. */
-    public record Node(Slot slot, Set<String> labels, @Nullable CompiledExpression properties) {}
+    public record Node(Slot slot, WrittenLabels labels, @Nullable CompiledExpression properties) {}
 
     /** A relationship to create. */
     public record Relationship(
             Slot slot,
-            String type,
+            WrittenLabels type,
             Slot source,
             Slot target,
             @Nullable CompiledExpression properties) {}
@@ -41,12 +41,12 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
     BitSet reads() {
         var expressions = new ArrayList<CompiledExpression>();
         for (Node node : nodes) {
-            if (node.properties() != null) {
+            expressions.addAll(node.labels().dynamic()); if (node.properties() != null) {
                 expressions.add(node.properties());
             }
         }
         for (Relationship relationship : relationships) {
-            if (relationship.properties() != null) {
+            expressions.addAll(relationship.type().dynamic()); if (relationship.properties() != null) {
                 expressions.add(relationship.properties());
             }
         }
@@ -70,27 +70,27 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
         for (Node node : nodes) {
             Map<String, Object> properties =
                     PropertyMaps.of(node.properties(), execution, batch, row);
-            batch.entities(node.slot().index())[row] =
+            Set<String> labels = node.labels().all(execution, batch, row); batch.entities(node.slot().index())[row] =
                     isMerge && relationships.isEmpty()
-                            ? writer.mergeNode(node.labels(), properties)
-                            : writer.createNode(node.labels(), properties);
+                            ? writer.mergeNode(labels, properties)
+                            : writer.createNode(labels, properties);
         }
         for (Relationship relationship : relationships) {
-            long source = batch.entities(relationship.source().index())[row];
+            String type = relationship.type().single(execution, batch, row); long source = batch.entities(relationship.source().index())[row];
             long target = batch.entities(relationship.target().index())[row];
             if (source == GraphData.NONE || target == GraphData.NONE) {
                 throw CypherError.MERGE_READ_OWN_WRITES.of(
                         "A relationship of the type %s needs two nodes, but one is null."
-                                .formatted(relationship.type()));
+                                .formatted(type));
             }
             Map<String, Object> properties =
                     PropertyMaps.of(relationship.properties(), execution, batch, row);
             batch.entities(relationship.slot().index())[row] =
                     isMerge
                             ? writer.mergeRelationship(
-                                    relationship.type(), source, target, properties)
+                                    type, source, target, properties)
                             : writer.createRelationship(
-                                    relationship.type(), source, target, properties);
+                                    type, source, target, properties);
         }
     }
 }

@@ -72,10 +72,10 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
                 }
             }
         }
-        relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
+        relationships.removeIf(RelationshipValue::isVirtual); relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
         NeighbourCursor cursor =
                 execution.graph().relationships(_ -> true).neighbours(Direction.BOTH);
-        nodes.removeIf(each -> execution.writer().isDeleted(each.number()));
+        nodes.removeIf(each -> each.isVirtual() || execution.writer().isDeleted(each.number()));
         for (NodeValue node : nodes) {
             List<Long> connected = relationships(cursor, node.number());
             if (!detach && !connected.isEmpty()) {

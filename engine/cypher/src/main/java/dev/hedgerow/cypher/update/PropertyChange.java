@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.update;
 
+import dev.hedgerow.cypher.value.Names;
+
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.execution.Batch;
@@ -23,11 +25,11 @@ public sealed interface PropertyChange {
 
     /** Computes all values, then sets the properties; null removes one. */
     record Assignments(
-            CompiledExpression target, List<String> names, List<CompiledExpression> values)
+            CompiledExpression target, List<CompiledExpression> names, List<CompiledExpression> values)
             implements PropertyChange {
         @Override
         public List<CompiledExpression> expressions() {
-            return Stream.concat(Stream.of(target), values.stream()).toList();
+            return Stream.of(List.of(target), names, values).flatMap(List::stream).toList();
         }
     }
 
@@ -41,12 +43,11 @@ public sealed interface PropertyChange {
     }
 
     /** Adds or removes labels. */
-    record Labels(CompiledExpression target, Set<String> labels, boolean add)
+    record Labels(CompiledExpression target, WrittenLabels labels, boolean add)
             implements PropertyChange {
         @Override
         public List<CompiledExpression> expressions() {
-            return List.of(target);
-        }
+            return Stream.concat(Stream.of(target), labels.dynamic().stream()).toList(); }
     }
 
     /** Changes the entity of a row. */
@@ -56,11 +57,10 @@ public sealed interface PropertyChange {
             return;
         }
         switch (this) {
-            case Assignments(_, List<String> names, List<CompiledExpression> values) -> {
+            case Assignments(_, List<CompiledExpression> names, List<CompiledExpression> values) -> {
                 var assigned = new LinkedHashMap<String, @Nullable Object>();
                 for (int i = 0; i < names.size(); i++) {
-                    assigned.put(
-                            names.get(i), values.get(i).evaluator().value(execution, batch, row));
+                    assigned.put(Names.one(names.get(i).evaluator().value(execution, batch, row)), values.get(i).evaluator().value(execution, batch, row));
                 }
                 PropertyMaps.set(execution, entity, assigned, false);
             }
@@ -74,15 +74,15 @@ public sealed interface PropertyChange {
                 }
                 PropertyMaps.set(execution, entity, Properties.all(map), replace);
             }
-            case Labels(_, Set<String> labels, boolean add) -> {
-                if (!(entity instanceof NodeValue node)) {
+            case Labels(_, WrittenLabels labels, boolean add) -> {
+                if (!(entity instanceof NodeValue node) || node.isVirtual()) {
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
                             "%s has no labels.".formatted(ValueFormat.described(entity)));
                 }
                 if (add) {
-                    execution.writer().addLabels(node.number(), labels);
+                    execution.writer().addLabels(node.number(), labels.all(execution, batch, row));
                 } else {
-                    execution.writer().removeLabels(node.number(), labels);
+                    execution.writer().removeLabels(node.number(), labels.all(execution, batch, row));
                 }
             }
         }

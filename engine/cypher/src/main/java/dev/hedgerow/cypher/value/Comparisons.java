@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher.value;
 
+import java.util.Arrays;
+import dev.hedgerow.cypher.PointValue;
+
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
@@ -176,7 +179,7 @@ public final class Comparisons {
             case List<?> first -> lists(first, (List<?>) right);
             case Map<?, ?> first -> maps(first, (Map<?, ?>) right);
             case PathValue first -> lists(elements(first), elements((PathValue) right));
-            case DurationValue first -> durations(first, (DurationValue) right);
+            case PointValue first -> points(first, (PointValue) right); case DurationValue first -> durations(first, (DurationValue) right);
             default -> {
                 Integer order = compare(left, right);
                 yield order == null ? left.toString().compareTo(right.toString()) : order;
@@ -191,17 +194,17 @@ public final class Comparisons {
             case RelationshipValue _ -> 2;
             case List<?> _ -> 3;
             case PathValue _ -> 4;
-            case ZonedDateTime _ -> 5;
-            case LocalDateTime _ -> 6;
-            case LocalDate _ -> 7;
-            case OffsetTime _ -> 8;
-            case LocalTime _ -> 9;
-            case DurationValue _ -> 10;
-            case String _ -> 12;
-            case Boolean _ -> 13;
-            case Number _ -> 14;
-            case null -> 15;
-            default -> 11;
+            case PointValue _ -> 5; case ZonedDateTime _ -> 6;
+            case LocalDateTime _ -> 7;
+            case LocalDate _ -> 8;
+            case OffsetTime _ -> 9;
+            case LocalTime _ -> 10;
+            case DurationValue _ -> 11;
+            case String _ -> 13;
+            case Boolean _ -> 14;
+            case Number _ -> 15;
+            case null -> 16;
+            default -> 12;
         };
     }
 
@@ -239,6 +242,9 @@ public final class Comparisons {
         }
         return elements;
     }
+
+    private static int points(PointValue left, PointValue right) { return left.srid() != right.srid() ? Integer.compare(left.srid(), right.srid())
+      : Arrays.compare(left.coordinates().toArray(Double[]::new), right.coordinates().toArray(Double[]::new)); }
 
     /** By the average length of months and days. */
     private static int durations(DurationValue left, DurationValue right) {

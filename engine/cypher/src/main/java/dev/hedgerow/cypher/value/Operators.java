@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.value;
 
+import dev.hedgerow.cypher.PointValue;
+
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.BinaryOperator;
@@ -104,7 +106,7 @@ public final class Operators {
 
     private static String text(BinaryOperator operator, Object left, Object right, Object value) {
         return switch (value) {
-            case String _, Number _, Boolean _, Temporal _, DurationValue _ ->
+            case String _, Number _, Boolean _, Temporal _, DurationValue _, PointValue _ ->
                     ValueFormat.of(value);
             default -> throw unsuitable(operator, left, right);
         };

@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.value;
 
+import dev.hedgerow.cypher.PointValue;
+
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
@@ -21,7 +23,7 @@ public final class Properties {
             case NodeValue node -> node.property(name);
             case RelationshipValue relationship -> relationship.property(name);
             case Map<?, ?> map -> map.get(name);
-            case Temporal _, DurationValue _ -> TemporalComponents.get(target, name);
+            case PointValue point -> Points.component(point, name); case Temporal _, DurationValue _ -> TemporalComponents.get(target, name);
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
                             CypherError.Type.TYPE,

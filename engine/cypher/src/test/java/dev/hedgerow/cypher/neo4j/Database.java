@@ -37,7 +37,7 @@ interface Database {
      */
     default String answer(String query, String graph) {
         boolean writes =
-                Stream.of("CREATE", "INSERT", "MERGE", "SET", "REMOVE", "DELETE")
+                Stream.of("CREATE", "INSERT", "MERGE", "SET", "REMOVE", "DELETE", "CALL")
                         .anyMatch(query::contains);
         List<String> before = writes ? content() : List.of();
         List<String> lines = run(query);

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.tck;
 
+import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -238,16 +239,10 @@ public final class ScenarioRunner {
                         "Declared by the scenario.",
                         inputs,
                         outputs,
-                        (_, arguments) ->
-                                rows.stream()
-                                        .filter(row -> !row.isEmpty() && matches(row, arguments))
-                                        .map(row -> row.subList(inputs.size(), row.size()))
-                                        .toList()));
-    }
+                        false, call -> rows.stream().filter(row -> !row.isEmpty() && matches(row, inputs.size(), call)).forEach(row -> call.emit(row.subList(inputs.size(), row.size()).toArray())))); }
 
-    private static boolean matches(List<@Nullable Object> row, List<@Nullable Object> arguments) {
-        for (int i = 0; i < arguments.size(); i++) {
-            if (Comparisons.order(row.get(i), arguments.get(i)) != 0) {
+    private static boolean matches(List<@Nullable Object> row, int arguments, Call call) { for (int i = 0; i < arguments; i++) {
+            if (Comparisons.order(row.get(i), call.value(i)) != 0) {
                 return false;
             }
         }
@@ -263,7 +258,7 @@ public final class ScenarioRunner {
                                 new Procedure.Field(
                                         each[0].strip(),
                                         each[1].strip().replace("?", ""),
-                                        each[1].contains("?")))
+                                        false))
                         .toList();
     }
 }

@@ -1,0 +1,49 @@
+package dev.hedgerow.cypher.procedure;
+
+import dev.hedgerow.cypher.GraphData;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** How many relationships of one type begin and end at each label, and which labels they connect. */
+final class EndCensus {
+    private static final int ENTRY_BYTES = 128;
+
+    private final Map<String, Long> sources = new TreeMap<>();
+    private final Map<String, Long> targets = new TreeMap<>();
+    private final Set<List<String>> pairs = new LinkedHashSet<>();
+    private long count;
+
+    private EndCensus() {}
+
+    /** A census for each of some types. It reads all of their relationships. */
+    static Map<String, EndCensus> of(Call call, Predicate<String> isChosen) {
+        GraphData graph = call.graph();
+        var all = new TreeMap<String, EndCensus>();
+        call.read(graph.relationships(types -> types.stream().anyMatch(isChosen)).scan())
+            .forEach(each -> all.computeIfAbsent(graph.type(each), _ -> new EndCensus()).add(graph.labels(graph.source(each)), graph.labels(graph.target(each)), call));
+        return all;
+    }
+
+    private void add(Set<String> from, Set<String> to, Call call) {
+        count++;
+        call.budget().step((long) from.size() * to.size());
+        to.forEach(label -> targets.merge(label, 1L, Long::sum));
+        for (String source : from) {
+            sources.merge(source, 1L, Long::sum);
+            for (String target : to) { if (pairs.add(List.of(source, target))) { call.reserve(ENTRY_BYTES); } }
+        }
+    }
+
+    long count() { return count; }
+
+    Map<String, Long> sources() { return sources; }
+
+    Map<String, Long> targets() { return targets; }
+
+    /** The labels of source and target that occur together. */
+    Set<List<String>> pairs() { return pairs; }
+}
