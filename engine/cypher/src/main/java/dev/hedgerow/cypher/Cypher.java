@@ -1,10 +1,5 @@
 package dev.hedgerow.cypher;
 
-import dev.hedgerow.cypher.batch.BatchedQuery;
-import dev.hedgerow.cypher.procedure.CsvProcedure;
-import dev.hedgerow.kernel.Failure;
-import org.jspecify.annotations.Nullable;
-
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
@@ -13,22 +8,26 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.ast.Statement;
+import dev.hedgerow.cypher.batch.BatchedQuery;
 import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.parser.CypherParser;
 import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
@@ -52,26 +51,39 @@ public final class Cypher {
      * @param environment its clock decides about deadlines and the present time
      */
     public Cypher(Environment environment) {
-        this(environment, CsvSource.NONE); }
+        this(environment, CsvSource.NONE);
+    }
 
     /** An engine whose queries can use {@code LOAD CSV}. */
-    public Cypher(Environment environment, CsvSource files) { this(environment, Procedures.STANDARD.with(CsvProcedure.of(files))); }
+    public Cypher(Environment environment, CsvSource files) {
+        this(environment, Procedures.STANDARD.with(CsvProcedure.of(files)));
+    }
 
     /** Where {@code LOAD CSV} reads from. It decides which URLs are allowed. Thread-safe. */
-    @FunctionalInterface public interface CsvSource {
-      /** Allows no URL. */
-      CsvSource NONE = (_, _, _) -> { throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here."); };
+    @FunctionalInterface
+    public interface CsvSource {
+        /** Allows no URL. */
+        CsvSource NONE =
+                (_, _, _) -> {
+                    throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here.");
+                };
 
-      /** @param account pays for buffers; its checkpoint fails at the query's deadline */
-      Records open(String url, char delimiter, ResourceAccount account);
+        /**
+         * @param account pays for buffers; its checkpoint fails at the query's deadline
+         */
+        Records open(String url, char delimiter, ResourceAccount account);
 
-      /** The records of one file. */
-      interface Records extends AutoCloseable {
-        /** The fields of the next record, with null for one that is empty and unquoted; null at the end. */
-        @Nullable List<@Nullable String> next();
+        /** The records of one file. */
+        interface Records extends AutoCloseable {
+            /**
+             * The fields of the next record, with null for one that is empty and unquoted; null at
+             * the end.
+             */
+            @Nullable List<@Nullable String> next();
 
-        @Override void close();
-      }
+            @Override
+            void close();
+        }
     }
 
     Cypher(Environment environment, Procedures procedures) {
@@ -141,7 +153,8 @@ public final class Cypher {
     }
 
     private static boolean isImpure(String function, int arguments) {
-        return function.matches("rand|randomuuid|apoc\\.(create|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
+        return function.matches(
+                        "rand|randomuuid|apoc\\.(create|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
                 || (arguments == 0 && function.matches("date|(local)?(date)?time"))
                 || (arguments == 1 && function.endsWith(".truncate"));
     }
@@ -185,10 +198,20 @@ public final class Cypher {
             Statement statement = CypherParser.parse(parts.query(), budget);
             if (statement instanceof Definition definition) {
                 return new PreparedQuery(
-                        Planned.NOTHING, definition, null, UsedNames.NONE, parts.mode(), environment);
+                        Planned.NOTHING,
+                        definition,
+                        null,
+                        UsedNames.NONE,
+                        parts.mode(),
+                        environment);
             }
-            return prepare((Query) statement, parts.mode(), graph, new Statistics(graph, blanks, budget), budget);
-} catch (StackOverflowError _) {
+            return prepare(
+                    (Query) statement,
+                    parts.mode(),
+                    graph,
+                    new Statistics(graph, blanks, budget),
+                    budget);
+        } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
             throw CypherError.placed(e, Position.START);
@@ -197,13 +220,41 @@ public final class Cypher {
         }
     }
 
-private PreparedQuery prepare(Query query, QueryMode mode, GraphData graph, Statistics statistics, Budget budget) {
-      QueryAnalyzer.Analysis analysis = QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
-      BatchedQuery batches = null;
-      if (!analysis.batches().isEmpty()) {
-        if (mode == QueryMode.PROFILE) { throw CypherError.UNSUPPORTED.at(Position.START, "PROFILE does not support IN TRANSACTIONS. Use EXPLAIN."); }
-        batches = new BatchedQuery(query.parts().getFirst().clauses(), analysis.batches(), clauses -> new PreparedQuery(
-          QueryPlanner.plan(new Query(List.of(new Query.Part(clauses)), false), statistics, procedures, budget), null, null, UsedNames.NONE, QueryMode.RUN, environment));
-      }
-      return new PreparedQuery(QueryPlanner.plan(query, statistics, procedures, budget), null, batches, analysis.names(), mode, environment); }
+    private PreparedQuery prepare(
+            Query query, QueryMode mode, GraphData graph, Statistics statistics, Budget budget) {
+        QueryAnalyzer.Analysis analysis =
+                QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
+        BatchedQuery batches = null;
+        if (!analysis.batches().isEmpty()) {
+            if (mode == QueryMode.PROFILE) {
+                throw CypherError.UNSUPPORTED.at(
+                        Position.START, "PROFILE does not support IN TRANSACTIONS. Use EXPLAIN.");
+            }
+            batches =
+                    new BatchedQuery(
+                            query.parts().getFirst().clauses(),
+                            analysis.batches(),
+                            clauses ->
+                                    new PreparedQuery(
+                                            QueryPlanner.plan(
+                                                    new Query(
+                                                            List.of(new Query.Part(clauses)),
+                                                            false),
+                                                    statistics,
+                                                    procedures,
+                                                    budget),
+                                            null,
+                                            null,
+                                            UsedNames.NONE,
+                                            QueryMode.RUN,
+                                            environment));
+        }
+        return new PreparedQuery(
+                QueryPlanner.plan(query, statistics, procedures, budget),
+                null,
+                batches,
+                analysis.names(),
+                mode,
+                environment);
+    }
 }

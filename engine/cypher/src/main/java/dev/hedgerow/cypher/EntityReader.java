@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.GraphData.PropertyReader;
 import java.util.Map;
 import java.util.Set;
 
-import dev.hedgerow.cypher.GraphData.PropertyReader;
 /** Reads single nodes and relationships by their numbers, of a graph or of a procedure's result. */
 public interface EntityReader {
     PropertyReader nodeProperty(String name);
@@ -41,5 +41,4 @@ public interface EntityReader {
     default long numericRelationshipId(long relationship) {
         return relationship;
     }
-
 }

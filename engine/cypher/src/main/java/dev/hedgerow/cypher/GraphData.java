@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.join.FilteredNeighbours;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

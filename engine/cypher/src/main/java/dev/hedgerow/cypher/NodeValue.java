@@ -25,9 +25,11 @@ public final class NodeValue {
     }
 
     /** Whether the graph does not have it, because a procedure made it up or it was deleted. */
-public boolean isVirtual() { return number < 0; }
+    public boolean isVirtual() {
+        return number < 0;
+    }
 
-/** The value of {@code id()}. */
+    /** The value of {@code id()}. */
     public long numericId() {
         return graph.numericNodeId(number);
     }
@@ -46,7 +48,9 @@ public boolean isVirtual() { return number < 0; }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NodeValue node && node.number == number && (!isVirtual() || node.graph.equals(graph));
+        return other instanceof NodeValue node
+                && node.number == number
+                && (!isVirtual() || node.graph.equals(graph));
     }
 
     @Override

@@ -13,12 +13,24 @@ public record PointValue(int srid, List<Double> coordinates) {
         coordinates = List.copyOf(coordinates);
     }
 
-/** Whether the coordinates are degrees of WGS 84, and perhaps a height in metres. */
-    public boolean isGeographic() { return srid == 4326 || srid == 4979; }
+    /** Whether the coordinates are degrees of WGS 84, and perhaps a height in metres. */
+    public boolean isGeographic() {
+        return srid == 4326 || srid == 4979;
+    }
 
     /** The name of the coordinate reference system, such as {@code wgs-84-3d}. */
-    public String crs() { return (isGeographic() ? "wgs-84" : "cartesian") + (coordinates.size() == 3 ? "-3d" : ""); }
+    public String crs() {
+        return (isGeographic() ? "wgs-84" : "cartesian") + (coordinates.size() == 3 ? "-3d" : "");
+    }
 
     /** The call of {@code point} that gives this value. */
-    @Override public String toString() { return "point({x: %s, y: %s, %scrs: '%s'})".formatted(coordinates.get(0), coordinates.get(1), coordinates.size() == 3 ? "z: " + coordinates.get(2) + ", " : "", crs()); }
+    @Override
+    public String toString() {
+        return "point({x: %s, y: %s, %scrs: '%s'})"
+                .formatted(
+                        coordinates.get(0),
+                        coordinates.get(1),
+                        coordinates.size() == 3 ? "z: " + coordinates.get(2) + ", " : "",
+                        crs());
+    }
 }

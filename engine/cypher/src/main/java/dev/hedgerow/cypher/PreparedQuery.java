@@ -1,10 +1,8 @@
 package dev.hedgerow.cypher;
 
-import dev.hedgerow.cypher.batch.BatchedQuery;
-import java.util.Objects;
-
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.batch.BatchedQuery;
 import dev.hedgerow.cypher.execution.ArgumentRow;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
@@ -23,6 +21,7 @@ import dev.hedgerow.kernel.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class PreparedQuery {
     private final Planned planned;
     private final @Nullable Definition definition;
-    private final @Nullable BatchedQuery batches; private final UsedNames names;
+    private final @Nullable BatchedQuery batches;
+    private final UsedNames names;
     private final QueryMode mode;
     private final Environment environment;
 
@@ -105,12 +105,17 @@ public final class PreparedQuery {
     }
 
     /** Runs the parts of a query with {@code IN TRANSACTIONS}. */
-    @FunctionalInterface public interface Transactions {
-      /** Runs a query in a transaction of its own, and commits it. Its rows contain no entities. */
-      Outcome run(PreparedQuery query, Map<String, @Nullable Object> parameters);
+    @FunctionalInterface
+    public interface Transactions {
+        /**
+         * Runs a query in a transaction of its own, and commits it. Its rows contain no entities.
+         */
+        Outcome run(PreparedQuery query, Map<String, @Nullable Object> parameters);
 
-      /** @param id names the commit that has the changes */
-      record Outcome(List<List<@Nullable Object>> rows, Counters counters, String id) {}
+        /**
+         * @param id names the commit that has the changes
+         */
+        record Outcome(List<List<@Nullable Object>> rows, Counters counters, String id) {}
     }
 
     /**
@@ -118,15 +123,20 @@ public final class PreparedQuery {
      *
      * @param counters of all batches that have committed
      */
-    public record Remainder(PreparedQuery query, Map<String, @Nullable Object> parameters, Counters counters) {}
+    public record Remainder(
+            PreparedQuery query, Map<String, @Nullable Object> parameters, Counters counters) {}
 
-    PreparedQuery(Planned planned,
-            @Nullable Definition definition, @Nullable BatchedQuery batches, UsedNames names,
+    PreparedQuery(
+            Planned planned,
+            @Nullable Definition definition,
+            @Nullable BatchedQuery batches,
+            UsedNames names,
             QueryMode mode,
             Environment environment) {
         this.planned = planned;
         this.definition = definition;
-        this.batches = batches; this.names = names;
+        this.batches = batches;
+        this.names = names;
         this.mode = mode;
         this.environment = environment;
     }
@@ -178,17 +188,31 @@ public final class PreparedQuery {
     }
 
     /** Whether it has {@code IN TRANSACTIONS}, so that it needs {@link #runBatches}. */
-    public boolean isBatched() { return batches != null && !isExplained(); }
+    public boolean isBatched() {
+        return batches != null && !isExplained();
+    }
 
     /**
      * Commits all batches. Those before a failure stay committed.
      *
      * @param limits for all batches together; the memory stays reserved for the remainder
      */
-    public Remainder runBatches(Transactions transactions, Map<String, @Nullable Object> parameters, QueryLimits limits) {
-      return Objects.requireNonNull(batches).run(transactions, parameters, budget(limits), environment.clock()); }
+    public Remainder runBatches(
+            Transactions transactions,
+            Map<String, @Nullable Object> parameters,
+            QueryLimits limits) {
+        return Objects.requireNonNull(batches)
+                .run(transactions, parameters, budget(limits), environment.clock());
+    }
 
-    private Budget budget(QueryLimits limits) { return new Budget(environment.clock(), environment.clock().deadline(limits.timeout()), limits.maxBytes(), limits.cancellation(), limits.account()); }
+    private Budget budget(QueryLimits limits) {
+        return new Budget(
+                environment.clock(),
+                environment.clock().deadline(limits.timeout()),
+                limits.maxBytes(),
+                limits.cancellation(),
+                limits.account());
+    }
 
     /** The first few names that the query reads and a version of an open graph lacks. */
     public List<Warning> warnings(GraphVocabulary vocabulary) {
@@ -242,8 +266,13 @@ public final class PreparedQuery {
                     Position.START,
                     "Commands for indexes, constraints and databases are not supported here.");
         }
-        if (batches != null) { throw CypherError.INSIDE_EXPLICIT_TRANSACTION.at(Position.START, "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction."); }
-      Budget budget = budget(limits);var context = new CallContext(graph, budget, environment.clock(), environment.random());
+        if (batches != null) {
+            throw CypherError.IN_EXPLICIT_TRANSACTION.at(
+                    Position.START,
+                    "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction.");
+        }
+        Budget budget = budget(limits);
+        var context = new CallContext(graph, budget, environment.clock(), environment.random());
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         var execution = new Execution(graph, parameters, context, planned.layout());
         Profile profile = isProfiled() ? new Profile(environment.clock()) : null;

@@ -24,9 +24,11 @@ public final class RelationshipValue {
     }
 
     /** Whether the graph does not have it, because a procedure made it up or it was deleted. */
-public boolean isVirtual() { return number < 0; }
+    public boolean isVirtual() {
+        return number < 0;
+    }
 
-/** The value of {@code id()}. */
+    /** The value of {@code id()}. */
     public long numericId() {
         return graph.numericRelationshipId(number);
     }
@@ -53,7 +55,9 @@ public boolean isVirtual() { return number < 0; }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RelationshipValue relationship && relationship.number == number && (!isVirtual() || relationship.graph.equals(graph));
+        return other instanceof RelationshipValue relationship
+                && relationship.number == number
+                && (!isVirtual() || relationship.graph.equals(graph));
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class ValueTypes {
             case LocalDateTime _ -> "LOCAL DATETIME";
             case ZonedDateTime _ -> "ZONED DATETIME";
             case DurationValue _ -> "DURATION";
-            case PointValue _ -> "POINT"; case VectorValue _ -> "VECTOR";
+            case PointValue _ -> "POINT";
+            case VectorValue _ -> "VECTOR";
             default -> "BYTES";
         };
     }

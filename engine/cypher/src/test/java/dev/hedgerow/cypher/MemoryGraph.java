@@ -1,9 +1,7 @@
 package dev.hedgerow.cypher;
 
-import dev.hedgerow.kernel.HedgerowException;
-import java.util.function.Supplier;
-
 import dev.hedgerow.cypher.EntitySet.Cursor;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,10 +96,26 @@ public final class MemoryGraph implements GraphData, GraphWriter {
 
     /** Runs work, and undoes its changes if it fails. */
     public <T> T atomically(Supplier<T> work) {
-      var oldNodes = new LinkedHashMap<>(nodes); var oldRelationships = new LinkedHashMap<>(relationships);
-      nodes.replaceAll((_, each) -> new Node(new TreeSet<>(each.labels), new TreeMap<>(each.properties), new ArrayList<>(each.links)));
-      relationships.replaceAll((_, each) -> new Relationship(each.type, each.source, each.target, new TreeMap<>(each.properties)));
-      try { return work.get(); } catch (HedgerowException e) { nodes.clear(); nodes.putAll(oldNodes); relationships.clear(); relationships.putAll(oldRelationships); throw e; } }
+        var oldNodes = new LinkedHashMap<>(nodes);
+        var oldRelationships = new LinkedHashMap<>(relationships);
+        nodes.replaceAll((_, each) ->
+                new Node(
+                        new TreeSet<>(each.labels),
+                        new TreeMap<>(each.properties),
+                        new ArrayList<>(each.links)));
+        relationships.replaceAll((_, each) ->
+                new Relationship(
+                        each.type, each.source, each.target, new TreeMap<>(each.properties)));
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            nodes.clear();
+            nodes.putAll(oldNodes);
+            relationships.clear();
+            relationships.putAll(oldRelationships);
+            throw e;
+        }
+    }
 
     /** Lists a rule in the vocabulary. Nothing enforces it. */
     public void declare(SchemaRule rule) {

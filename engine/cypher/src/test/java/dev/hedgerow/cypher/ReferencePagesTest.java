@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.function.FunctionLibrary;
@@ -9,7 +8,6 @@ import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.harness.GeneratedFile;
 import java.io.IOException;
-import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

@@ -26,15 +26,28 @@ public final class TestEngine {
 
     public static Table run(
             PreparedQuery query, GraphData graph, Map<String, @Nullable Object> parameters) {
-        if (query.isBatched()) { PreparedQuery.Remainder rest = query.runBatches((part, values) -> commit(part, (MemoryGraph) graph, values), parameters, LIMITS); return run(rest.query(), graph, rest.parameters()); }
-      var rows = new ArrayList<List<@Nullable Object>>();
+        if (query.isBatched()) {
+            PreparedQuery.Remainder rest =
+                    query.runBatches(
+                            (part, values) -> commit(part, (MemoryGraph) graph, values),
+                            parameters,
+                            LIMITS);
+            return run(rest.query(), graph, rest.parameters());
+        }
+        var rows = new ArrayList<List<@Nullable Object>>();
         query.run(graph, parameters, LIMITS, rows::add);
         return new Table(query.columns(), rows);
     }
 
-    private static Outcome commit(PreparedQuery query, MemoryGraph graph, Map<String, @Nullable Object> parameters) {
-      var rows = new ArrayList<List<@Nullable Object>>();
-      return new Outcome(rows, graph.atomically(() -> query.execute(graph, parameters, LIMITS, rows::add)).counters(), "commit"); }
+    private static Outcome commit(
+            PreparedQuery query, MemoryGraph graph, Map<String, @Nullable Object> parameters) {
+        var rows = new ArrayList<List<@Nullable Object>>();
+        return new Outcome(
+                rows,
+                graph.atomically(() -> query.execute(graph, parameters, LIMITS, rows::add))
+                        .counters(),
+                "commit");
+    }
 
     /** The rows of a query without parameters. */
     public static List<List<@Nullable Object>> rows(GraphData graph, String query) {

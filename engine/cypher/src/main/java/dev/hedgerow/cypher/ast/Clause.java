@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.ast;
 
-import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
+import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public sealed interface Clause {
     }
 
     /** {@code SET}, or {@code REMOVE}, which assigns null and removes labels. */
-record SetProperties(List<SetItem> items) implements Clause {
+    record SetProperties(List<SetItem> items) implements Clause {
         public SetProperties {
             items = List.copyOf(items);
         }
@@ -102,9 +102,20 @@ record SetProperties(List<SetItem> items) implements Clause {
      * @param retrySeconds for how long a batch is repeated after transient errors
      * @param status the variable of {@code REPORT STATUS}
      */
-    record InTransactions(CallSubquery call, Expression rows, Expression concurrency, Expression retrySeconds, OnError onError, @Nullable Variable status) implements Clause {
-      /** What follows a batch that fails. */
-      public enum OnError { CONTINUE, BREAK, FAIL }
+    record InTransactions(
+            CallSubquery call,
+            Expression rows,
+            Expression concurrency,
+            Expression retrySeconds,
+            OnError onError,
+            @Nullable Variable status)
+            implements Clause {
+        /** What follows a batch that fails. */
+        public enum OnError {
+            CONTINUE,
+            BREAK,
+            FAIL
+        }
     }
 
     /** A result column of a procedure and the variable that gets its values. */
@@ -119,12 +130,22 @@ record SetProperties(List<SetItem> items) implements Clause {
             }
         }
 
-        /** @param target a {@link PropertyAccess}, or a {@link Subscript} for a computed name */
-      record Assignment(Expression target, Expression value) {
-        public Expression entity() { return target instanceof Subscript computed ? computed.target() : ((PropertyAccess) target).target(); }
+        /**
+         * @param target a {@link PropertyAccess}, or a {@link Subscript} for a computed name
+         */
+        record Assignment(Expression target, Expression value) {
+            public Expression entity() {
+                return target instanceof Subscript computed
+                        ? computed.target()
+                        : ((PropertyAccess) target).target();
+            }
 
-        public Expression name() { return target instanceof Subscript computed ? computed.index() : new Expression.Literal(((PropertyAccess) target).property()); }
-      }
+            public Expression name() {
+                return target instanceof Subscript computed
+                        ? computed.index()
+                        : new Expression.Literal(((PropertyAccess) target).property());
+            }
+        }
 
         /**
          * @param replace whether properties that the map does not have are removed
@@ -132,5 +153,13 @@ record SetProperties(List<SetItem> items) implements Clause {
         record AllProperties(Variable target, Expression value, boolean replace)
                 implements SetItem {}
 
-/** @param labels each gives a name or a list of names */
-      record Labels(Variable target, List<Expression> labels, boolean add) implements SetItem { public Labels { labels = List.copyOf(labels); } } } }
+        /**
+         * @param labels each gives a name or a list of names
+         */
+        record Labels(Variable target, List<Expression> labels, boolean add) implements SetItem {
+            public Labels {
+                labels = List.copyOf(labels);
+            }
+        }
+    }
+}

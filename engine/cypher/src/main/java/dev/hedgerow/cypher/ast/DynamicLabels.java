@@ -1,14 +1,15 @@
 package dev.hedgerow.cypher.ast;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-
-import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Dynamic labels and types, such as {@code :$(names)} and {@code :$any(names)}. The parser rewrites them to predicates of
- * their node or relationship pattern, so a {@link LabelExpression} is always constant.
+ * Dynamic labels and types, such as {@code :$(names)} and {@code :$any(names)}. The parser rewrites
+ * them to predicates of their node or relationship pattern, so a {@link LabelExpression} is always
+ * constant.
  */
 public final class DynamicLabels {
     /** The function that tests whether an entity has all of some labels. */
@@ -27,11 +28,14 @@ public final class DynamicLabels {
     public static @Nullable List<Expression> required(@Nullable Expression predicate) {
         return switch (predicate) {
             case null -> List.of();
-            case FunctionCall call when call.name().equals(HAS_ALL) -> List.of(call.arguments().getLast());
+            case FunctionCall call when call.name().equals(HAS_ALL) ->
+                    List.of(call.arguments().getLast());
             case BinaryOperation both when both.operator() == BinaryOperator.AND -> {
                 List<Expression> left = required(both.left());
                 List<Expression> right = required(both.right());
-                yield left == null || right == null ? null : Stream.concat(left.stream(), right.stream()).toList();
+                yield left == null || right == null
+                        ? null
+                        : Stream.concat(left.stream(), right.stream()).toList();
             }
             default -> null;
         };

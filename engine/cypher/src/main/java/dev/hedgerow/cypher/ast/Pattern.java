@@ -1,11 +1,9 @@
 package dev.hedgerow.cypher.ast;
 
 import dev.hedgerow.cypher.CypherError;
-import java.util.Map;
-import org.junit.jupiter.params.Parameter;
-
 import dev.hedgerow.cypher.Direction;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,18 +125,27 @@ public record Pattern(
      *     choose among the paths that satisfy the {@code WHERE} of their clause
      * @param parameter replaces the count when the query runs
      */
-    public record Selector(Kind kind, int count, boolean isFunction, Expression.@Nullable Parameter parameter) { public static final Selector ALL = new Selector(Kind.ALL, 1, false, null);
+    public record Selector(
+            Kind kind, int count, boolean isFunction, Expression.@Nullable Parameter parameter) {
+        public static final Selector ALL = new Selector(Kind.ALL, 1, false, null);
 
-      private static final int COUNT_MAX = 10_000;
+        private static final int COUNT_MAX = 10_000;
 
-      /** A selector with a count that the query or a parameter gives. */
-      public static Selector of(Kind kind, @Nullable Object count, Position position) {
-        if (!(count instanceof Long number) || number < 1 || number > COUNT_MAX) { throw CypherError.NUMBER_OUT_OF_RANGE.at(position, "Ask for 1 to %,d paths.".formatted(COUNT_MAX)); }
-        return new Selector(kind, number.intValue(), false, null); }
+        /** A selector with a count that the query or a parameter gives. */
+        public static Selector of(Kind kind, @Nullable Object count, Position position) {
+            if (!(count instanceof Long number) || number < 1 || number > COUNT_MAX) {
+                throw CypherError.NUMBER_OUT_OF_RANGE.at(
+                        position, "Ask for 1 to %,d paths.".formatted(COUNT_MAX));
+            }
+            return new Selector(kind, number.intValue(), false, null);
+        }
 
-      /** The selector with the value of its parameter. */
-      public Selector bind(Map<String, @Nullable Object> parameters) { return parameter == null ? this : of(kind, parameters.get(parameter.name()), parameter.position()); }
-
+        /** The selector with the value of its parameter. */
+        public Selector bind(Map<String, @Nullable Object> parameters) {
+            return parameter == null
+                    ? this
+                    : of(kind, parameters.get(parameter.name()), parameter.position());
+        }
 
         /** What is counted. */
         public enum Kind {

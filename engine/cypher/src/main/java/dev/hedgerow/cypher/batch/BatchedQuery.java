@@ -1,30 +1,30 @@
 package dev.hedgerow.cypher.batch;
 
-import java.util.ArrayList;
-import dev.hedgerow.cypher.value.Budget;
-import dev.hedgerow.cypher.ast.Clause;
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.cypher.procedure.DetachedValues;
-import dev.hedgerow.cypher.ast.Expression;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.PreparedQuery;
-import dev.hedgerow.cypher.ast.Projection;
-import java.util.stream.Stream;
-
-import dev.hedgerow.cypher.ast.Expression.Literal;
-import dev.hedgerow.cypher.ast.Expression.Parameter;
-import dev.hedgerow.cypher.ast.Expression.Variable;
-import dev.hedgerow.cypher.ast.Expression.Subscript;
-import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.PreparedQuery.Remainder;
 import dev.hedgerow.cypher.PreparedQuery.Transactions;
+import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
+import dev.hedgerow.cypher.ast.Expression.Subscript;
+import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.ast.Projection;
+import dev.hedgerow.cypher.procedure.DetachedValues;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer.BatchScope;
+import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The queries into which one with {@code IN TRANSACTIONS} is split. Immutable. */
 public final class BatchedQuery {
     /** The parameter with the input of a stage. No query can name it. */
@@ -44,53 +44,124 @@ public final class BatchedQuery {
      * @param settings returns the rows of a batch, the concurrency and the seconds for retries
      * @param batch gets rows that end with their index, and returns that and the subquery's columns
      */
-    record Stage(Clause.InTransactions clause, int columns, PreparedQuery input, PreparedQuery settings, PreparedQuery batch) {}
+    record Stage(
+            Clause.InTransactions clause,
+            int columns,
+            PreparedQuery input,
+            PreparedQuery settings,
+            PreparedQuery batch) {}
 
     /**
      * @param clauses of a query that has been checked
      * @param planner plans a query without checking it
      */
-    public BatchedQuery(List<Clause> clauses, List<BatchScope> scopes, Function<List<Clause>, PreparedQuery> planner) {
+    public BatchedQuery(
+            List<Clause> clauses,
+            List<BatchScope> scopes,
+            Function<List<Clause>, PreparedQuery> planner) {
         var found = new ArrayList<Stage>();
         List<Clause> pending = new ArrayList<>();
         for (Clause clause : clauses) {
-            if (!(clause instanceof Clause.InTransactions batched)) { pending.add(clause); continue; }
+            if (!(clause instanceof Clause.InTransactions batched)) {
+                pending.add(clause);
+                continue;
+            }
             BatchScope scope = scopes.get(found.size());
             List<Clause> batch = attached(joined(scope.variables(), List.of(INDEX)));
             batch.add(batched.call());
-            found.add(new Stage(batched, scope.columns().size(),
-                planner.apply(detached(pending, variables(scope.variables()))),
-                planner.apply(detached(List.of(), List.of(batched.rows(), batched.concurrency(), batched.retrySeconds()))),
-                planner.apply(detached(batch, variables(joined(List.of(INDEX), scope.columns()))))));
-            pending = attached(joined(joined(scope.variables(), scope.columns()), batched.status() == null ? List.of() : List.of(batched.status().name())));
+            found.add(
+                    new Stage(
+                            batched,
+                            scope.columns().size(),
+                            planner.apply(detached(pending, variables(scope.variables()))),
+                            planner.apply(
+                                    detached(
+                                            List.of(),
+                                            List.of(
+                                                    batched.rows(),
+                                                    batched.concurrency(),
+                                                    batched.retrySeconds()))),
+                            planner.apply(
+                                    detached(
+                                            batch,
+                                            variables(joined(List.of(INDEX), scope.columns()))))));
+            pending =
+                    attached(
+                            joined(
+                                    joined(scope.variables(), scope.columns()),
+                                    batched.status() == null
+                                            ? List.of()
+                                            : List.of(batched.status().name())));
         }
         this.stages = List.copyOf(found);
-        this.last = planner.apply(clauses.getLast() instanceof Clause.InTransactions ? List.of(new Clause.Return(projection(List.of()))) : pending);
+        this.last =
+                planner.apply(
+                        clauses.getLast() instanceof Clause.InTransactions
+                                ? List.of(new Clause.Return(projection(List.of())))
+                                : pending);
     }
 
-    private static <T> List<T> joined(List<T> first, List<T> second) { return Stream.concat(first.stream(), second.stream()).toList(); }
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
 
-    private static List<Expression> variables(List<String> names) { return names.stream().<Expression>map(each -> new Variable(each, AT)).toList(); }
+    private static List<Expression> variables(List<String> names) {
+        return names.stream().<Expression>map(each -> new Variable(each, AT)).toList();
+    }
 
-    private static Projection projection(List<Projection.Item> items) { return new Projection(false, false, items, List.of(), null, null, AT); }
+    private static Projection projection(List<Projection.Item> items) {
+        return new Projection(false, false, items, List.of(), null, null, AT);
+    }
 
-    private static Clause call(String procedure, Expression argument) { return new Clause.CallProcedure(procedure, List.of(argument), List.of(new Clause.Yield("row", ROW)), false, null, AT); }
+    private static Clause call(String procedure, Expression argument) {
+        return new Clause.CallProcedure(
+                procedure,
+                List.of(argument),
+                List.of(new Clause.Yield("row", ROW)),
+                false,
+                null,
+                AT);
+    }
 
     /** Clauses that bind variables to the values of each input row. */
     private static List<Clause> attached(List<String> names) {
-        List<Projection.Item> items = IntStream.range(0, names.size()).mapToObj(i -> new Projection.Item(new Subscript(ROW, new Literal((long) i), AT), names.get(i), AT)).toList();
-        return new ArrayList<>(List.of(new Clause.Unwind(new Parameter(ROWS, AT), ROW), call(DetachedValues.ATTACH, ROW), new Clause.With(projection(items), null)));
+        List<Projection.Item> items =
+                IntStream.range(0, names.size())
+                        .mapToObj(i ->
+                                new Projection.Item(
+                                        new Subscript(ROW, new Literal((long) i), AT),
+                                        names.get(i),
+                                        AT))
+                        .toList();
+        return new ArrayList<>(
+                List.of(
+                        new Clause.Unwind(new Parameter(ROWS, AT), ROW),
+                        call(DetachedValues.ATTACH, ROW),
+                        new Clause.With(projection(items), null)));
     }
 
     private static List<Clause> detached(List<Clause> clauses, List<Expression> values) {
-        return joined(clauses, List.of(call(DetachedValues.DETACH, new ListLiteral(values)), new Clause.Return(projection(List.of(new Projection.Item(ROW, "row", AT))))));
+        return joined(
+                clauses,
+                List.of(
+                        call(DetachedValues.DETACH, new ListLiteral(values)),
+                        new Clause.Return(
+                                projection(List.of(new Projection.Item(ROW, "row", AT))))));
     }
 
-    /** @param budget pays for the rows between the transactions */
-    public Remainder run(Transactions transactions, Map<String, @Nullable Object> parameters, Budget budget, Clock clock) {
+    /**
+     * @param budget pays for the rows between the transactions
+     */
+    public Remainder run(
+            Transactions transactions,
+            Map<String, @Nullable Object> parameters,
+            Budget budget,
+            Clock clock) {
         var run = new BatchRun(transactions, parameters, budget, clock);
         List<List<@Nullable Object>> rows = List.of();
-        for (Stage stage : stages) { rows = run.stage(stage, rows); }
+        for (Stage stage : stages) {
+            rows = run.stage(stage, rows);
+        }
         Counters counters = run.counters();
         return new Remainder(last, run.parameters(rows), counters);
     }

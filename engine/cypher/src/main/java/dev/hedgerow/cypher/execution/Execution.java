@@ -61,7 +61,9 @@ public final class Execution {
     public Execution forHelper(ResourceAccount account, Cancellation stop) {
         Budget own = budget().forHelper(account, stop);
         var call =
-                new CallContext(graph, own,
+                new CallContext(
+                        graph,
+                        own,
                         context.clock(),
                         context.now(),
                         context.random(),

@@ -1,14 +1,13 @@
 package dev.hedgerow.cypher.function;
 
-import java.util.Map;
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
-
 import dev.hedgerow.cypher.value.Properties;
-import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Arguments with the type that a function needs. */
@@ -25,10 +24,21 @@ final class Arguments {
 
     /** A map, or the properties of an entity. */
     static Map<String, @Nullable Object> map(String function, @Nullable Object value) {
-      if (value instanceof Map || value instanceof NodeValue || value instanceof RelationshipValue) { return Properties.all(value); } throw refusal(function, value); }
+        if (value instanceof Map
+                || value instanceof NodeValue
+                || value instanceof RelationshipValue) {
+            return Properties.all(value);
+        }
+        throw refusal(function, value);
+    }
 
     /** An argument that can be left out or be null. */
-    static <T> T optional(Class<T> type, String function, @Nullable Object[] arguments, int index, T otherwise) { return index >= arguments.length || arguments[index] == null ? otherwise : require(type, function, arguments[index]); }
+    static <T> T optional(
+            Class<T> type, String function, @Nullable Object[] arguments, int index, T otherwise) {
+        return index >= arguments.length || arguments[index] == null
+                ? otherwise
+                : require(type, function, arguments[index]);
+    }
 
     static Number number(String function, @Nullable Object value) {
         return require(Number.class, function, value);

@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.GraphData;
-
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Clock;
 import java.time.Instant;
@@ -13,11 +12,16 @@ import java.util.random.RandomGenerator;
  *
  * @param now the time of the statement; it is the same for all rows
  */
-public record CallContext(GraphData graph, Budget budget, Clock clock, Instant now,
+public record CallContext(
+        GraphData graph,
+        Budget budget,
+        Clock clock,
+        Instant now,
         RandomGenerator random,
         RegularExpressions patterns) {
     /** The context of a statement that begins now. */
-    public CallContext(GraphData graph, Budget budget, Clock clock, RandomGenerator random) { this(graph, budget, clock, read(clock), random, new RegularExpressions(budget));
+    public CallContext(GraphData graph, Budget budget, Clock clock, RandomGenerator random) {
+        this(graph, budget, clock, read(clock), random, new RegularExpressions(budget));
     }
 
     /** The time in microseconds, which is the precision of stored values. */

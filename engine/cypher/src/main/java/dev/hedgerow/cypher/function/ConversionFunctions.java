@@ -1,12 +1,11 @@
 package dev.hedgerow.cypher.function;
 
-import dev.hedgerow.cypher.PointValue;
-
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.value.ListValue;

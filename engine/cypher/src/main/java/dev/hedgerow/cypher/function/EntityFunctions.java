@@ -1,19 +1,18 @@
 package dev.hedgerow.cypher.function;
 
-import java.util.Collections;
-import dev.hedgerow.cypher.ast.DynamicLabels;
-import dev.hedgerow.cypher.value.Names;
-import java.util.Set;
-
 import static dev.hedgerow.cypher.function.Arguments.refusal;
 import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ast.DynamicLabels;
+import dev.hedgerow.cypher.value.Names;
 import dev.hedgerow.cypher.value.Properties;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of nodes, relationships and paths. */
@@ -71,10 +70,32 @@ final class EntityFunctions {
     }
 
     static void registerOperators(FunctionLibrary.Registry registry) {
-      registry.add(DynamicLabels.HAS_ALL + "(entity: ANY, names: ANY)", "", (context, a) -> a[0] == null ? null : (Object) labelsOrType(a[0]).containsAll(Names.all(a[1], context.budget())));
-      registry.add(DynamicLabels.HAS_ANY + "(entity: ANY, names: ANY)", "", (context, a) -> a[0] == null ? null : (Object) !Collections.disjoint(labelsOrType(a[0]), Names.all(a[1], context.budget()))); }
+        registry.add(
+                DynamicLabels.HAS_ALL + "(entity: ANY, names: ANY)",
+                "",
+                (context, a) ->
+                        a[0] == null
+                                ? null
+                                : (Object)
+                                        labelsOrType(a[0])
+                                                .containsAll(Names.all(a[1], context.budget())));
+        registry.add(
+                DynamicLabels.HAS_ANY + "(entity: ANY, names: ANY)",
+                "",
+                (context, a) ->
+                        a[0] == null
+                                ? null
+                                : (Object)
+                                        !Collections.disjoint(
+                                                labelsOrType(a[0]),
+                                                Names.all(a[1], context.budget())));
+    }
 
-    private static Set<String> labelsOrType(@Nullable Object entity) { return entity instanceof NodeValue node ? node.labels() : Set.of(relationship("A label expression", entity).type()); }
+    private static Set<String> labelsOrType(@Nullable Object entity) {
+        return entity instanceof NodeValue node
+                ? node.labels()
+                : Set.of(relationship("A label expression", entity).type());
+    }
 
     private static Object id(@Nullable Object value) {
         return switch (value) {

@@ -53,7 +53,8 @@ public final class FunctionLibrary {
         NumberFunctions.register(strict("Numbers"));
         ConversionFunctions.register(strict("Conversions"));
         TemporalFunctions.register(strict("Dates, times and durations"));
-        VectorFunctions.register(strict("Vectors")); PointFunctions.register(strict("Points"));
+        VectorFunctions.register(strict("Vectors"));
+        PointFunctions.register(strict("Points"));
         Registry lenient = registry("Nulls and types", false);
         lenient.add(
                 "coalesce(value: ANY, ...): ANY",
@@ -67,15 +68,21 @@ public final class FunctionLibrary {
                 "nullIf(value: ANY, other: ANY): ANY",
                 "Null if both are equal, otherwise the first.",
                 (_, a) -> Objects.equals(Comparisons.equal(a[0], a[1]), true) ? null : a[0]);
-        ListFunctions.registerLenient(lenient); ApocListFunctions.register(registry("APOC: lists", false)); ApocMapFunctions.register(registry("APOC: maps", false));
-      ApocDateFunctions.register(strict("APOC: dates")); ApocTextFunctions.register(strict("APOC: strings")); ApocTypes.register(registry("APOC: types and nodes", false));
+        ListFunctions.registerLenient(lenient);
+        ApocListFunctions.register(registry("APOC: lists", false));
+        ApocMapFunctions.register(registry("APOC: maps", false));
+        ApocDateFunctions.register(strict("APOC: dates"));
+        ApocTextFunctions.register(strict("APOC: strings"));
+        ApocTypes.register(registry("APOC: types and nodes", false));
         Registry operators =
                 (text, description, body) -> {
                     var signature = new Signature(text, description);
                     SIGNATURES.put(signature.name(), signature);
                     SCALARS.put(signature.name(), new ScalarFunction(false, body));
                 };
-        EntityFunctions.registerOperators(operators); operators.add( IS_TYPED + "(value: ANY, type: TYPE)",
+        EntityFunctions.registerOperators(operators);
+        operators.add(
+                IS_TYPED + "(value: ANY, type: TYPE)",
                 "",
                 (context, a) ->
                         Arguments.require(CypherType.class, "IS ::", a[1])

@@ -1,9 +1,5 @@
 package dev.hedgerow.cypher.operator;
 
-import dev.hedgerow.cypher.procedure.Call;
-import dev.hedgerow.cypher.procedure.CsvProcedure;
-import dev.hedgerow.cypher.value.Reservation;
-
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -13,7 +9,10 @@ import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.value.Reservation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -46,16 +45,21 @@ public record CallProcedure(
         return SlotBits.of(results.stream().map(Result::slot).toList());
     }
 
-    @Override public boolean isUpdate() { return procedure.isUpdate(); }
+    @Override
+    public boolean isUpdate() {
+        return procedure.isUpdate();
+    }
 
-@Override public String description() {
+    @Override
+    public String description() {
         return "CallProcedure " + procedure.name();
     }
 
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
         return new RowOperator(input, execution) {
-            private final Reservation memory = new Reservation(execution.budget()); private Batch out = execution.batch();
+            private final Reservation memory = new Reservation(execution.budget());
+            private Batch out = execution.batch();
             private Iterator<List<@Nullable Object>> rows =
                     List.<List<@Nullable Object>>of().iterator();
 
@@ -67,9 +71,12 @@ public record CallProcedure(
 
             @Override
             public @Nullable Batch next() {
-                // the consumer is done with the last batch, and a result that goes on is still in memory
-if (!rows.hasNext() || rows instanceof CsvProcedure) { memory.clear(); }
-int size = 0;
+                // the consumer is done with the last batch, and a result that goes on is still in
+                // memory
+                if (!rows.hasNext() || rows instanceof CsvProcedure) {
+                    memory.clear();
+                }
+                int size = 0;
                 out = execution.next(out);
                 while (size < out.capacity()) {
                     if (in != null && rows.hasNext()) {
@@ -101,5 +108,4 @@ int size = 0;
             }
         };
     }
-
 }

@@ -1,17 +1,11 @@
 package dev.hedgerow.cypher.operator;
 
-import java.util.Arrays;
-import dev.hedgerow.cypher.ast.DynamicLabels;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.function.Predicate;
-import java.util.Set;
-
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueRange;
+import dev.hedgerow.cypher.ast.DynamicLabels;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
@@ -25,12 +19,17 @@ import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +64,9 @@ public record EntityScan(
     private static final String ANY_LABEL = "<" + DynamicLabels.HAS_ANY + ">";
 
     /** Whether a bound's property is the test of {@link DynamicLabels}, in angle brackets. */
-    public static boolean isLabels(String property) { return property.equals(ALL_LABELS) || property.equals(ANY_LABEL); }
+    public static boolean isLabels(String property) {
+        return property.equals(ALL_LABELS) || property.equals(ANY_LABEL);
+    }
 
     /** Whether a bound's property is one of those that find a single entity. */
     public static boolean isIdentity(String property) {
@@ -142,7 +143,8 @@ public record EntityScan(
     private final class Scan extends RowOperator {
         private static final int LABELLED_MAX = 64;
 
-private final Map<List<@Nullable List<?>>, EntitySet> labelled = new HashMap<>(); private final SlotSet carried;
+        private final Map<List<@Nullable List<?>>, EntitySet> labelled = new HashMap<>();
+        private final SlotSet carried;
         private final EntitySet entities;
         private final ResourceAccount account;
         private final Reservation memory;
@@ -162,20 +164,48 @@ private final Map<List<@Nullable List<?>>, EntitySet> labelled = new HashMap<>()
             this.out = execution.batch();
             this.account = execution.budget().forStorage();
             this.memory = new Reservation(execution.budget());
-            this.entities = entities(Labels.predicate(labels)); }
+            this.entities = entities(Labels.predicate(labels));
+        }
 
-      private EntitySet entities(Predicate<Set<String>> condition) { return entity.kind() == Slot.Kind.NODE ? execution.graph().nodes(condition) : execution.graph().relationships(condition); }
+        private EntitySet entities(Predicate<Set<String>> condition) {
+            return entity.kind() == Slot.Kind.NODE
+                    ? execution.graph().nodes(condition)
+                    : execution.graph().relationships(condition);
+        }
 
-      /** Seeks among the entities with some dynamic labels, which can have an index of their own. */
-      private Cursor seekLabelled(Map<String, ValueRange> ranges) {
-        var rest = new LinkedHashMap<>(ranges);
-        List<?> all = rest.remove(ALL_LABELS) instanceof ValueRange range ? (List<?>) range.point() : null;
-        List<?> any = rest.remove(ANY_LABEL) instanceof ValueRange range ? (List<?>) range.point() : null;
-        if (labelled.size() == LABELLED_MAX) { labelled.clear(); }
-        EntitySet selected = labelled.computeIfAbsent(Arrays.asList(all, any), _ -> entities(Labels.predicate(labels).and(names -> (all == null || names.containsAll(all)) && (any == null || !Collections.disjoint(names, any)))));
-        return rest.isEmpty() ? selected.scan() : selected.seek(rest, account); }
+        /**
+         * Seeks among the entities with some dynamic labels, which can have an index of their own.
+         */
+        private Cursor seekLabelled(Map<String, ValueRange> ranges) {
+            var rest = new LinkedHashMap<>(ranges);
+            List<?> all =
+                    rest.remove(ALL_LABELS) instanceof ValueRange range
+                            ? (List<?>) range.point()
+                            : null;
+            List<?> any =
+                    rest.remove(ANY_LABEL) instanceof ValueRange range
+                            ? (List<?>) range.point()
+                            : null;
+            if (labelled.size() == LABELLED_MAX) {
+                labelled.clear();
+            }
+            EntitySet selected =
+                    labelled.computeIfAbsent(
+                            Arrays.asList(all, any),
+                            _ ->
+                                    entities(
+                                            Labels.predicate(labels)
+                                                    .and(names ->
+                                                            (all == null || names.containsAll(all))
+                                                                    && (any == null
+                                                                            || !Collections
+                                                                                    .disjoint(
+                                                                                            names,
+                                                                                            any)))));
+            return rest.isEmpty() ? selected.scan() : selected.seek(rest, account);
+        }
 
-      @Override
+        @Override
         public void open() {
             super.open();
             seeks = Collections.emptyIterator();
@@ -262,8 +292,10 @@ private final Map<List<@Nullable List<?>>, EntitySet> labelled = new HashMap<>()
                 }
                 execution.loseIndexOrder();
             }
-            if (ranges.containsKey(ALL_LABELS) || ranges.containsKey(ANY_LABEL)) { return seekLabelled(ranges); }
-return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, account);
+            if (ranges.containsKey(ALL_LABELS) || ranges.containsKey(ANY_LABEL)) {
+                return seekLabelled(ranges);
+            }
+            return ranges.isEmpty() ? entities.scan() : entities.seek(ranges, account);
         }
 
         private void begin(Batch batch) {

@@ -1,12 +1,11 @@
 package dev.hedgerow.cypher.operator;
 
-import dev.hedgerow.cypher.value.Names;
-
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.operator.EntityScan.CompiledBound;
+import dev.hedgerow.cypher.value.Names;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
@@ -84,8 +83,13 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
             }
             Object value = bound.value().evaluator().value(execution, batch, row);
             execution.budget().visit(value);
-            if (EntityScan.isLabels(bound.property())) { ranges.putIfAbsent(bound.property(), ValueRange.point(List.copyOf(Names.all(value, execution.budget())))); continue; }
-      ValueRange range = bound.kind().range(value);
+            if (EntityScan.isLabels(bound.property())) {
+                ranges.putIfAbsent(
+                        bound.property(),
+                        ValueRange.point(List.copyOf(Names.all(value, execution.budget()))));
+                continue;
+            }
+            ValueRange range = bound.kind().range(value);
             if (range == null) {
                 return new Alternative(ranges, null, List.of());
             }

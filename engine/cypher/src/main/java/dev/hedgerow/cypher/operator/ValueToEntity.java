@@ -58,8 +58,10 @@ public record ValueToEntity(Slot value, Slot entity) implements Step {
     private long number(@Nullable Object found) {
         return switch (found) {
             case null -> GraphData.NONE;
-            case NodeValue node when entity.kind() == Slot.Kind.NODE -> node.isVirtual() ? GraphData.NONE : node.number();
-            case RelationshipValue relationship when entity.kind() == Slot.Kind.RELATIONSHIP -> relationship.isVirtual() ? GraphData.NONE : relationship.number();
+            case NodeValue node when entity.kind() == Slot.Kind.NODE ->
+                    node.isVirtual() ? GraphData.NONE : node.number();
+            case RelationshipValue relationship when entity.kind() == Slot.Kind.RELATIONSHIP ->
+                    relationship.isVirtual() ? GraphData.NONE : relationship.number();
             default ->
                     throw CypherError.VARIABLE_TYPE_CONFLICT.of(
                             "%s is not a %s."

@@ -93,9 +93,14 @@ public record Bound(
                     default -> {}
                 }
             }
-            case FunctionCall(String name, _, List<Expression> arguments, _) when EntityScan.isLabels("<" + name + ">") && EntityScan.IDENTITY.equals(identity(arguments.getFirst(), variable)) && isIndependent(arguments.getLast(), variable)
-      -> bounds.add(new Bound("<" + name + ">", RangeKind.EQUAL, arguments.getLast(), null));
-      case Quantifier quantifier -> addMembership(bounds, variable, quantifier);
+            case FunctionCall(String name, _, List<Expression> arguments, _)
+                    when EntityScan.isLabels("<" + name + ">")
+                            && EntityScan.IDENTITY.equals(identity(arguments.getFirst(), variable))
+                            && isIndependent(arguments.getLast(), variable) ->
+                    bounds.add(
+                            new Bound(
+                                    "<" + name + ">", RangeKind.EQUAL, arguments.getLast(), null));
+            case Quantifier quantifier -> addMembership(bounds, variable, quantifier);
             default -> {}
         }
         return List.of(bounds);

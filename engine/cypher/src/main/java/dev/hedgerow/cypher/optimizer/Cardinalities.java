@@ -1,7 +1,5 @@
 package dev.hedgerow.cypher.optimizer;
 
-import dev.hedgerow.cypher.operator.EntityScan;
-
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData.NodeSet;
@@ -19,6 +17,7 @@ import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern.Length;
+import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.RangeKind;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
 import java.util.ArrayList;
@@ -45,9 +44,9 @@ final class Cardinalities {
     private static final int HITS_MIN = 3;
 
     /** Assumed share of the entities that have a label which is computed. */
-private static final double DYNAMIC_LABEL = 0.25;
+    private static final double DYNAMIC_LABEL = 0.25;
 
-private final QueryGraph graph;
+    private final QueryGraph graph;
     private final Statistics statistics;
     private final Map<List<Object>, Double> degrees = new HashMap<>();
 
@@ -183,7 +182,10 @@ private final QueryGraph graph;
         }
         double share = 1;
         for (Map.Entry<String, List<Bound>> each : byProperty.entrySet()) {
-            share *= EntityScan.isLabels(each.getKey()) ? DYNAMIC_LABEL : share(sample(variable, each.getKey()), each.getValue());
+            share *=
+                    EntityScan.isLabels(each.getKey())
+                            ? DYNAMIC_LABEL
+                            : share(sample(variable, each.getKey()), each.getValue());
         }
         return Math.max(share, 1 / size(variable));
     }

@@ -62,7 +62,8 @@ public final class ReferencedVariables {
     /** Whether a function returns another value each time. */
     public static boolean isRandom(FunctionCall call) {
         return call.name().equals("rand")
-                || call.name().equals("randomuuid") || call.name().equals("apoc.create.uuid")
+                || call.name().equals("randomuuid")
+                || call.name().equals("apoc.create.uuid")
                 || call.name().endsWith(".realtime");
     }
 

@@ -1,8 +1,5 @@
 package dev.hedgerow.cypher.optimizer;
 
-import dev.hedgerow.cypher.procedure.Procedure;
-import dev.hedgerow.cypher.procedure.Procedures;
-
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
@@ -16,6 +13,8 @@ import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionTree;
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.Procedures;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,9 @@ final class TotalPredicates {
 
     private static boolean deletes(Clause clause) {
         return switch (clause) {
-            case Clause.Delete _ -> true; case Clause.CallProcedure call -> Procedures.STANDARD.find(call.name()).filter(Procedure::isUpdate).isPresent();
+            case Clause.Delete _ -> true;
+            case Clause.CallProcedure call ->
+                    Procedures.STANDARD.find(call.name()).filter(Procedure::isUpdate).isPresent();
             case Clause.Foreach loop -> loop.clauses().stream().anyMatch(TotalPredicates::deletes);
             case Clause.CallSubquery call ->
                     call.query().parts().stream()

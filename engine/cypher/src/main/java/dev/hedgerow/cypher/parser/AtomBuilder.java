@@ -1,7 +1,5 @@
 package dev.hedgerow.cypher.parser;
 
-import java.util.Set;
-
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.CaseExpression;
@@ -28,6 +26,7 @@ import dev.hedgerow.cypher.function.FunctionLibrary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.BooleanLiteralContext;
@@ -204,8 +203,10 @@ final class AtomBuilder {
                         .map(each -> expressions.expression(each.expression()))
                         .toList();
         Position position = SourcePositions.of(context);
-        if (arguments.isEmpty() && Set.of("linenumber", "file").contains(Keywords.lower(name))) { return clauses.calls().csvFunction(Keywords.lower(name), position); }
-      if (name.equalsIgnoreCase("exists")
+        if (arguments.isEmpty() && Set.of("linenumber", "file").contains(Keywords.lower(name))) {
+            return clauses.calls().csvFunction(Keywords.lower(name), position);
+        }
+        if (name.equalsIgnoreCase("exists")
                 && context.DISTINCT() == null
                 && arguments.size() == 1
                 && arguments.getFirst() instanceof Subquery pattern

@@ -1,11 +1,9 @@
 package dev.hedgerow.cypher.parser;
 
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LoadCSVClauseContext;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
-import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
@@ -15,48 +13,25 @@ import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AddPropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CallClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DeleteClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FilterClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.FinishClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForListClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ForeachClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelTypeContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LetClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LimitContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LoadCSVClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MatchClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MergeActionContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MergeClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.OrderByContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.OrderBySkipLimitClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ProcedureResultItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.QueryWithLocalDefinitionsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveItemContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemoveLabelsIsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RemovePropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnBodyContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnItemContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetItemContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetLabelsIsContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SkipContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SubqueryClauseContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SubqueryScopeContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UnionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UnwindClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WhereClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WithClauseContext;
@@ -69,13 +44,18 @@ final class ClauseBuilder {
     private final PatternBuilder patterns = new PatternBuilder(this);
     private final QueryBuilder queries = new QueryBuilder(this);
     private final ExpressionBuilder expressions;
-    private final UpdateBuilder updates; private final CallBuilder calls; private int clauses;
+    private final UpdateBuilder updates;
+    private final CallBuilder calls;
+    private int clauses;
 
     /**
      * @param budget its deadline is the one for reading the text
      */
     ClauseBuilder(Budget budget) {
-        this.expressions = new ExpressionBuilder(this, patterns, budget); this.updates = new UpdateBuilder(this, patterns, expressions); this.calls = new CallBuilder(this, expressions); }
+        this.expressions = new ExpressionBuilder(this, patterns, budget);
+        this.updates = new UpdateBuilder(this, patterns, expressions);
+        this.calls = new CallBuilder(this, expressions);
+    }
 
     ExpressionBuilder expressions() {
         return expressions;
@@ -85,17 +65,29 @@ final class ClauseBuilder {
         return queries.query(context);
     }
 
-    CallBuilder calls() { return calls; }
+    CallBuilder calls() {
+        return calls;
+    }
 
     List<Clause> clauses(List<ClauseContext> contexts) {
-      var all = new ArrayList<Clause>();
-      for (int i = 0; i < contexts.size(); i++) {
-        ClauseContext each = contexts.get(i);
-        if (each.letClause() != null) { all.addAll(let(each.letClause())); }
-        else if (each.composableCommandClauses() != null) { count(each); all.addAll(new ShowBuilder(this).show(each.composableCommandClauses(), i == contexts.size() - 1)); }
-        else { all.add(clause(each)); }
-      }
-      return contexts.size() == 2 && contexts.getFirst().composableCommandClauses() != null ? ShowBuilder.inYieldOrder(all) : all; }
+        var all = new ArrayList<Clause>();
+        for (int i = 0; i < contexts.size(); i++) {
+            ClauseContext each = contexts.get(i);
+            if (each.letClause() != null) {
+                all.addAll(let(each.letClause()));
+            } else if (each.composableCommandClauses() != null) {
+                count(each);
+                all.addAll(
+                        new ShowBuilder(this)
+                                .show(each.composableCommandClauses(), i == contexts.size() - 1));
+            } else {
+                all.add(clause(each));
+            }
+        }
+        return contexts.size() == 2 && contexts.getFirst().composableCommandClauses() != null
+                ? ShowBuilder.inYieldOrder(all)
+                : all;
+    }
 
     private void count(ParserRuleContext context) {
         if (++clauses > CLAUSES_MAX) {
@@ -134,7 +126,8 @@ final class ClauseBuilder {
                     new Clause.With(
                             everything(sort, sort.orderBy(), sort.skip(), sort.limit()), null);
             case SubqueryClauseContext subquery -> calls.subquery(subquery);
-            case CallClauseContext call -> calls.call(call); case LoadCSVClauseContext load -> calls.load(load);
+            case CallClauseContext call -> calls.call(call);
+            case LoadCSVClauseContext load -> calls.load(load);
             default -> updates.update(clause);
         };
     }
@@ -273,5 +266,4 @@ final class ClauseBuilder {
     private @Nullable Expression limit(@Nullable LimitContext context) {
         return context == null ? null : expressions.expression(context.expression());
     }
-
 }

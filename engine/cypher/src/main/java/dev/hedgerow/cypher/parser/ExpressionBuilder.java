@@ -7,7 +7,6 @@ import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
-import dev.hedgerow.cypher.ast.Expression.LabelPredicate;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
@@ -63,13 +62,12 @@ final class ExpressionBuilder {
     /** The work for an expression, in steps of the budget. */
     private static final int EXPRESSION_STEPS = 64;
 
-    
     private final AtomBuilder primaries;
     private final Budget budget;
 
     ExpressionBuilder(ClauseBuilder clauses, PatternBuilder patterns, Budget budget) {
         this.budget = budget;
-        
+
         this.primaries = new AtomBuilder(clauses, patterns, this);
     }
 
@@ -159,7 +157,8 @@ final class ExpressionBuilder {
             case LabelComparisonContext labels ->
                     negated(
                             labels.NOT() != null,
-                            LabelBuilder.of(labels.labelExpression4(), operand, this).predicate(operand, position),
+                            LabelBuilder.of(labels.labelExpression4(), operand, this)
+                                    .predicate(operand, position),
                             position);
             case TypeComparisonContext typed ->
                     negated(

@@ -1,11 +1,9 @@
 package dev.hedgerow.cypher.parser;
 
-import java.util.stream.Stream;
-
-import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.Length;
@@ -13,33 +11,25 @@ import dev.hedgerow.cypher.ast.Pattern.Mode;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
-import dev.hedgerow.cypher.ast.Position;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AllPathContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AllShortestPathContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AnonymousPatternContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AnyLabelContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AnyPathContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AnyShortestPathContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ExpressionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertNodePatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertPatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.InsertRelationshipPatternContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelExpression1Context;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelExpression2Context;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelExpression3Context;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelExpression4Context;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelExpressionContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.LabelNameContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MatchModeContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NodePatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NonNegativeIntegerSpecificationContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParenthesizedLabelExpressionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParenthesizedPathContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PathLengthContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PathModeContext;
@@ -57,7 +47,6 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 
 /** Builds patterns. */
 final class PatternBuilder {
-    
 
     private final ClauseBuilder clauses;
     private int unnamed;
@@ -215,14 +204,26 @@ final class PatternBuilder {
         return switch (context) {
             case null -> Selector.ALL;
             case AllPathContext _ -> Selector.ALL;
-            case AnyPathContext _, AnyShortestPathContext _ -> counted(Selector.Kind.SHORTEST, context);
-      case AllShortestPathContext _, ShortestGroupContext _ -> counted(Selector.Kind.SHORTEST_GROUPS, context);
-      default -> throw SourcePositions.unsupported(context); }; }
+            case AnyPathContext _, AnyShortestPathContext _ ->
+                    counted(Selector.Kind.SHORTEST, context);
+            case AllShortestPathContext _, ShortestGroupContext _ ->
+                    counted(Selector.Kind.SHORTEST_GROUPS, context);
+            default -> throw SourcePositions.unsupported(context);
+        };
+    }
 
     private static Selector counted(Selector.Kind kind, PathPatternPrefixContext context) {
-      NonNegativeIntegerSpecificationContext count = context.getRuleContext(NonNegativeIntegerSpecificationContext.class, 0);
-      if (count == null || count.parameter() != null) { return new Selector(kind, 1, false, count == null ? null : ExpressionBuilder.parameter(count.parameter())); }
-      return Selector.of(kind, (long) integer(count.getStart()), SourcePositions.of(context)); }
+        NonNegativeIntegerSpecificationContext count =
+                context.getRuleContext(NonNegativeIntegerSpecificationContext.class, 0);
+        if (count == null || count.parameter() != null) {
+            return new Selector(
+                    kind,
+                    1,
+                    false,
+                    count == null ? null : ExpressionBuilder.parameter(count.parameter()));
+        }
+        return Selector.of(kind, (long) integer(count.getStart()), SourcePositions.of(context));
+    }
 
     /** Builds a path pattern from nodes, relationships and quantifiers in their order. */
     Pattern chain(@Nullable String path, ParserRuleContext context, Mode mode) {
@@ -236,7 +237,9 @@ final class PatternBuilder {
             return path == null ? inner : inner.withPath(path);
         }
         var nodes = new ArrayList<NodePattern>();
-        var relationships = new ArrayList<RelationshipPattern>(); var predicates = new ArrayList<Expression>(); for (ParserRuleContext child : context.getRuleContexts(ParserRuleContext.class)) {
+        var relationships = new ArrayList<RelationshipPattern>();
+        var predicates = new ArrayList<Expression>();
+        for (ParserRuleContext child : context.getRuleContexts(ParserRuleContext.class)) {
             boolean afterNode = nodes.size() > relationships.size();
             switch (child) {
                 case NodePatternContext node when !afterNode -> nodes.add(node(node));
@@ -249,16 +252,35 @@ final class PatternBuilder {
                     if (!afterNode) {
                         nodes.add(anyNode(group));
                     }
-                    relationships.add(repeated(group, mode)); }
-      case ParenthesizedPathContext part when !afterNode && part.pattern().variable() == null -> { Pattern inner = parenthesized(part, mode); nodes.addAll(inner.nodes()); relationships.addAll(inner.relationships()); Stream.ofNullable(inner.where()).forEach(predicates::add); }
+                    relationships.add(repeated(group, mode));
+                }
+                case ParenthesizedPathContext part
+                        when !afterNode && part.pattern().variable() == null -> {
+                    Pattern inner = parenthesized(part, mode);
+                    nodes.addAll(inner.nodes());
+                    relationships.addAll(inner.relationships());
+                    Stream.ofNullable(inner.where()).forEach(predicates::add);
+                }
                 default -> throw SourcePositions.unsupported(context);
             }
         }
         if (nodes.size() == relationships.size()) {
             nodes.add(anyNode(context));
         }
-        var chain = new Pattern(path, nodes, relationships, Selector.ALL, mode, null, SourcePositions.of(context));
-      for (Expression predicate : predicates) { chain = chain.and(predicate); } return chain; }
+        var chain =
+                new Pattern(
+                        path,
+                        nodes,
+                        relationships,
+                        Selector.ALL,
+                        mode,
+                        null,
+                        SourcePositions.of(context));
+        for (Expression predicate : predicates) {
+            chain = chain.and(predicate);
+        }
+        return chain;
+    }
 
     private Pattern parenthesized(ParenthesizedPathContext context, Mode mode) {
         PatternContext inner = context.pattern();
@@ -307,15 +329,34 @@ final class PatternBuilder {
     }
 
     private NodePattern node(NodePatternContext context) {
-      var node = new Variable(variable(context.variable(), " node"), SourcePositions.of(context));
-      LabelBuilder.Condition labels = LabelBuilder.of(context.labelExpression(), node, clauses.expressions());
-      return new NodePattern(node.name(), labels.constant(), properties(context.properties()), labels.and(clauses.expressions().optional(context.expression()), node.position()), node.position()); }
+        var node = new Variable(variable(context.variable(), " node"), SourcePositions.of(context));
+        LabelBuilder.Condition labels =
+                LabelBuilder.of(context.labelExpression(), node, clauses.expressions());
+        return new NodePattern(
+                node.name(),
+                labels.constant(),
+                properties(context.properties()),
+                labels.and(clauses.expressions().optional(context.expression()), node.position()),
+                node.position());
+    }
 
     private RelationshipPattern relationship(RelationshipPatternContext context) {
-      var relationship = new Variable(variable(context.variable(), " relationship"), SourcePositions.of(context));
-      LabelBuilder.Condition types = LabelBuilder.of(context.labelExpression(), relationship, clauses.expressions());
-      return new RelationshipPattern(relationship.name(), types.constant(), properties(context.properties()), types.and(clauses.expressions().optional(context.expression()), relationship.position()),
-        direction(context.leftArrow() != null, context.rightArrow() != null), context.pathLength() == null ? null : length(context.pathLength()), relationship.position()); }
+        var relationship =
+                new Variable(
+                        variable(context.variable(), " relationship"), SourcePositions.of(context));
+        LabelBuilder.Condition types =
+                LabelBuilder.of(context.labelExpression(), relationship, clauses.expressions());
+        return new RelationshipPattern(
+                relationship.name(),
+                types.constant(),
+                properties(context.properties()),
+                types.and(
+                        clauses.expressions().optional(context.expression()),
+                        relationship.position()),
+                direction(context.leftArrow() != null, context.rightArrow() != null),
+                context.pathLength() == null ? null : length(context.pathLength()),
+                relationship.position());
+    }
 
     private static RelationshipPattern quantified(RelationshipPattern one, Length length) {
         return new RelationshipPattern(
@@ -383,5 +424,4 @@ final class PatternBuilder {
         }
         return clauses.expressions().map(context.map());
     }
-
-    }
+}

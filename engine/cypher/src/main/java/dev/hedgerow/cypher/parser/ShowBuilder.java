@@ -1,18 +1,19 @@
 package dev.hedgerow.cypher.parser;
 
-import java.util.ArrayList;
-import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Keywords;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.antlr.v4.runtime.ParserRuleContext;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
-import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.procedure.ShowProcedures;
-
+import java.util.ArrayList;
+import java.util.List;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ComposableCommandClausesContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ComposableShowCommandClausesContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ExecutableByContext;
@@ -29,73 +30,160 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowFunctionsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowIndexCommandContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowProceduresContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.YieldClauseContext;
-import dev.hedgerow.cypher.ast.Expression.Literal;
-import dev.hedgerow.cypher.ast.Expression.Variable;
+
 /** Rewrites {@code SHOW} to the call of a hidden procedure, a {@code WITH} and a {@code RETURN}. */
 final class ShowBuilder {
     private final ClauseBuilder clauses;
 
-    ShowBuilder(ClauseBuilder clauses) { this.clauses = clauses; }
+    ShowBuilder(ClauseBuilder clauses) {
+        this.clauses = clauses;
+    }
 
     List<Clause> show(ComposableCommandClausesContext context, boolean isLast) {
         ComposableShowCommandClausesContext show = context.composableShowCommandClauses();
         return switch (show == null ? null : show.getRuleContext(ParserRuleContext.class, 0)) {
-            case ShowIndexCommandContext indexes -> listing(ShowProcedures.INDEXES, word(indexes.showIndexType()), indexes.showIndexesEnd(), isLast);
-            case ShowConstraintCommandContext constraints -> listing(ShowProcedures.CONSTRAINTS, constraintTypes(constraints), constraints.getRuleContext(ShowConstraintsEndContext.class, 0), isLast);
-            case ShowProceduresContext procedures -> listing(ShowProcedures.PROCEDURES, "ALL", procedures, isLast);
-            case ShowFunctionsContext functions -> listing(ShowProcedures.FUNCTIONS, word(functions.showFunctionsType()), functions, isLast);
-            case null, default -> throw CypherError.UNSUPPORTED_COMMAND.at(SourcePositions.of(context),
-                "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES and FUNCTIONS.");
+            case ShowIndexCommandContext indexes ->
+                    listing(
+                            ShowProcedures.INDEXES,
+                            word(indexes.showIndexType()),
+                            indexes.showIndexesEnd(),
+                            isLast);
+            case ShowConstraintCommandContext constraints ->
+                    listing(
+                            ShowProcedures.CONSTRAINTS,
+                            constraintTypes(constraints),
+                            constraints.getRuleContext(ShowConstraintsEndContext.class, 0),
+                            isLast);
+            case ShowProceduresContext procedures ->
+                    listing(ShowProcedures.PROCEDURES, "ALL", procedures, isLast);
+            case ShowFunctionsContext functions ->
+                    listing(
+                            ShowProcedures.FUNCTIONS,
+                            word(functions.showFunctionsType()),
+                            functions,
+                            isLast);
+            case null, default ->
+                    throw CypherError.UNSUPPORTED_COMMAND.at(
+                            SourcePositions.of(context),
+                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES and FUNCTIONS.");
         };
     }
 
-    private static String word(@Nullable ParserRuleContext filter) { return filter == null ? "ALL" : Keywords.upper(filter.getStart().getText()); }
+    private static String word(@Nullable ParserRuleContext filter) {
+        return filter == null ? "ALL" : Keywords.upper(filter.getStart().getText());
+    }
 
     /** The entity type or {@code ALL}, then the kind or {@code ALL}. */
     private static String constraintTypes(ShowConstraintCommandContext context) {
-        ShowConstraintEntityContext entity = context.getRuleContext(ShowConstraintEntityContext.class, 0);
-        return (entity == null ? "ALL " : entity instanceof NodeEntityContext ? "NODE " : "RELATIONSHIP ") + switch (context) {
-            case ShowConstraintExistContext _ -> SchemaRule.Kind.EXISTENCE.name();
-            case ShowConstraintKeyContext _ -> SchemaRule.Kind.KEY.name();
-            case ShowConstraintPropTypeContext _ -> SchemaRule.Kind.PROPERTY_TYPE.name();
-            case ShowConstraintUniqueContext _ -> SchemaRule.Kind.UNIQUENESS.name();
-            default -> "ALL";
-        };
+        ShowConstraintEntityContext entity =
+                context.getRuleContext(ShowConstraintEntityContext.class, 0);
+        return (entity == null
+                        ? "ALL "
+                        : entity instanceof NodeEntityContext ? "NODE " : "RELATIONSHIP ")
+                + switch (context) {
+                    case ShowConstraintExistContext _ -> SchemaRule.Kind.EXISTENCE.name();
+                    case ShowConstraintKeyContext _ -> SchemaRule.Kind.KEY.name();
+                    case ShowConstraintPropTypeContext _ -> SchemaRule.Kind.PROPERTY_TYPE.name();
+                    case ShowConstraintUniqueContext _ -> SchemaRule.Kind.UNIQUENESS.name();
+                    default -> "ALL";
+                };
     }
 
-    /** @param context has the {@code YIELD} or {@code WHERE} */
-    private List<Clause> listing(ShowProcedures.Table table, String filter, ParserRuleContext context, boolean isLast) {
+    /**
+     * @param context has the {@code YIELD} or {@code WHERE}
+     */
+    private List<Clause> listing(
+            ShowProcedures.Table table, String filter, ParserRuleContext context, boolean isLast) {
         Position at = SourcePositions.of(context);
         ExecutableByContext user = context.getRuleContext(ExecutableByContext.class, 0);
-        if (user != null && user.symbolicNameString() != null) { throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users."); }
-        ShowCommandYieldWhereContext end = context.getRuleContext(ShowCommandYieldWhereContext.class, 0);
+        if (user != null && user.symbolicNameString() != null) {
+            throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users.");
+        }
+        ShowCommandYieldWhereContext end =
+                context.getRuleContext(ShowCommandYieldWhereContext.class, 0);
         YieldClauseContext chosen = end == null ? null : end.yieldClause();
-        if (chosen == null && !isLast) { throw CypherError.UNEXPECTED_SYNTAX.at(at, "Before other clauses, SHOW needs YIELD."); }
+        if (chosen == null && !isLast) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(at, "Before other clauses, SHOW needs YIELD.");
+        }
 
-        List<Clause.Yield> yields = chosen == null || chosen.TIMES() != null
-            ? table.columns(chosen != null).stream().map(each -> new Clause.Yield(each, new Variable(each, at))).toList()
-            : chosen.yieldItem().stream().map(each -> new Clause.Yield(ExpressionBuilder.name(each.variable(0)), ExpressionBuilder.variable(each.variable().getLast()))).toList();
-        Projection order = chosen == null ? QueryBuilder.projection(true, List.of(), at)
-            : new Projection(false, true, List.of(), clauses.order(chosen.orderBy()), count(chosen.yieldSkip()), count(chosen.yieldLimit()), at);
+        List<Clause.Yield> yields =
+                chosen == null || chosen.TIMES() != null
+                        ? table.columns(chosen != null).stream()
+                                .map(each -> new Clause.Yield(each, new Variable(each, at)))
+                                .toList()
+                        : chosen.yieldItem().stream()
+                                .map(each ->
+                                        new Clause.Yield(
+                                                ExpressionBuilder.name(each.variable(0)),
+                                                ExpressionBuilder.variable(
+                                                        each.variable().getLast())))
+                                .toList();
+        Projection order =
+                chosen == null
+                        ? QueryBuilder.projection(true, List.of(), at)
+                        : new Projection(
+                                false,
+                                true,
+                                List.of(),
+                                clauses.order(chosen.orderBy()),
+                                count(chosen.yieldSkip()),
+                                count(chosen.yieldLimit()),
+                                at);
         var all = new ArrayList<Clause>();
-        all.add(new Clause.CallProcedure(table.procedure().name(), List.of(new Literal(filter)), yields, false, null, at));
-        all.add(new Clause.With(order, clauses.where(chosen != null ? chosen.whereClause() : end == null ? null : end.whereClause())));
-        if (isLast) { all.add(new Clause.Return(QueryBuilder.projection(false, items(yields), at))); }
+        all.add(
+                new Clause.CallProcedure(
+                        table.procedure().name(),
+                        List.of(new Literal(filter)),
+                        yields,
+                        false,
+                        null,
+                        at));
+        all.add(
+                new Clause.With(
+                        order,
+                        clauses.where(
+                                chosen != null
+                                        ? chosen.whereClause()
+                                        : end == null ? null : end.whereClause())));
+        if (isLast) {
+            all.add(new Clause.Return(QueryBuilder.projection(false, items(yields), at)));
+        }
         return all;
     }
 
     private static @Nullable Expression count(@Nullable ParserRuleContext context) {
-        return context == null ? null : new Literal(Literals.number(context.getChild(1).getText(), SourcePositions.of(context)));
+        return context == null
+                ? null
+                : new Literal(
+                        Literals.number(
+                                context.getChild(1).getText(), SourcePositions.of(context)));
     }
 
     private static List<Projection.Item> items(List<Clause.Yield> yields) {
-        return yields.stream().map(Clause.Yield::variable).map(each -> new Projection.Item(each, each.name(), each.position())).toList();
+        return yields.stream()
+                .map(Clause.Yield::variable)
+                .map(each -> new Projection.Item(each, each.name(), each.position()))
+                .toList();
     }
 
     /** In {@code SHOW … YIELD … RETURN *}, the columns are not sorted by name. */
     static List<Clause> inYieldOrder(List<Clause> all) {
-        if (all.getLast() instanceof Clause.Return(Projection last) && last.all() && last.items().isEmpty() && all.getFirst() instanceof Clause.CallProcedure call && call.yields() != null) {
-            all.set(all.size() - 1, new Clause.Return(new Projection(last.distinct(), false, items(call.yields()), last.order(), last.skip(), last.limit(), last.position())));
+        if (all.getLast() instanceof Clause.Return(Projection last)
+                && last.all()
+                && last.items().isEmpty()
+                && all.getFirst() instanceof Clause.CallProcedure call
+                && call.yields() != null) {
+            all.set(
+                    all.size() - 1,
+                    new Clause.Return(
+                            new Projection(
+                                    last.distinct(),
+                                    false,
+                                    items(call.yields()),
+                                    last.order(),
+                                    last.skip(),
+                                    last.limit(),
+                                    last.position())));
         }
         return all;
     }

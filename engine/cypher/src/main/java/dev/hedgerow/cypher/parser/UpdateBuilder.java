@@ -1,12 +1,15 @@
 package dev.hedgerow.cypher.parser;
 
-import java.util.ArrayList;
-import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.Clause.SetItem;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
+import dev.hedgerow.cypher.ast.Expression.Subscript;
+import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
-
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AddPropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DeleteClauseContext;
@@ -31,27 +34,46 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SetPropsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
-import dev.hedgerow.cypher.ast.Expression.Literal;
-import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
-import dev.hedgerow.cypher.ast.Expression.Subscript;
-import dev.hedgerow.cypher.ast.Clause.SetItem;
+
 /** Builds the clauses that change the graph. */
 final class UpdateBuilder {
     private final ClauseBuilder clauses;
     private final PatternBuilder patterns;
     private final ExpressionBuilder expressions;
 
-    UpdateBuilder(ClauseBuilder clauses, PatternBuilder patterns, ExpressionBuilder expressions) { this.clauses = clauses; this.patterns = patterns; this.expressions = expressions; }
+    UpdateBuilder(ClauseBuilder clauses, PatternBuilder patterns, ExpressionBuilder expressions) {
+        this.clauses = clauses;
+        this.patterns = patterns;
+        this.expressions = expressions;
+    }
 
     Clause update(ParserRuleContext clause) {
         return switch (clause) {
-            case CreateClauseContext create -> new Clause.Create(create.patternList().pattern().stream().map(patterns::created).toList());
-            case InsertClauseContext insert -> new Clause.Create(insert.insertPatternList().insertPattern().stream().map(patterns::inserted).toList());
+            case CreateClauseContext create ->
+                    new Clause.Create(
+                            create.patternList().pattern().stream()
+                                    .map(patterns::created)
+                                    .toList());
+            case InsertClauseContext insert ->
+                    new Clause.Create(
+                            insert.insertPatternList().insertPattern().stream()
+                                    .map(patterns::inserted)
+                                    .toList());
             case MergeClauseContext merge -> merge(merge);
             case SetClauseContext set -> new Clause.SetProperties(changes(set));
-            case RemoveClauseContext remove -> new Clause.SetProperties(remove.removeItem().stream().map(this::removal).toList());
-            case DeleteClauseContext delete -> new Clause.Delete(delete.DETACH() != null, delete.expression().stream().map(expressions::expression).toList(), SourcePositions.of(delete));
-            case ForeachClauseContext each -> new Clause.Foreach(ExpressionBuilder.variable(each.variable()), expressions.expression(each.expression()), clauses.clauses(each.clause()));
+            case RemoveClauseContext remove ->
+                    new Clause.SetProperties(
+                            remove.removeItem().stream().map(this::removal).toList());
+            case DeleteClauseContext delete ->
+                    new Clause.Delete(
+                            delete.DETACH() != null,
+                            delete.expression().stream().map(expressions::expression).toList(),
+                            SourcePositions.of(delete));
+            case ForeachClauseContext each ->
+                    new Clause.Foreach(
+                            ExpressionBuilder.variable(each.variable()),
+                            expressions.expression(each.expression()),
+                            clauses.clauses(each.clause()));
             default -> throw SourcePositions.unsupported(clause);
         };
     }
@@ -59,7 +81,9 @@ final class UpdateBuilder {
     private Clause merge(MergeClauseContext context) {
         var onCreate = new ArrayList<SetItem>();
         var onMatch = new ArrayList<SetItem>();
-        for (MergeActionContext action : context.mergeAction()) { (action.CREATE() != null ? onCreate : onMatch).addAll(changes(action.setClause())); }
+        for (MergeActionContext action : context.mergeAction()) {
+            (action.CREATE() != null ? onCreate : onMatch).addAll(changes(action.setClause()));
+        }
         return new Clause.Merge(patterns.created(context.pattern()), onCreate, onMatch);
     }
 
@@ -67,19 +91,43 @@ final class UpdateBuilder {
         var items = new ArrayList<SetItem>();
         var adjacent = new ArrayList<SetItem.Assignment>();
         for (SetItemContext item : context.setItem()) {
-            SetItem.Assignment next = item instanceof SetPropContext property ? assignment(property.expression2(), expressions.expression(property.expression())) : null;
-            if (!adjacent.isEmpty() && (next == null || !next.entity().equals(adjacent.getFirst().entity()))) { items.add(new SetItem.Assignments(adjacent)); adjacent.clear(); }
-            if (next == null) { items.add(change(item)); } else { adjacent.add(next); }
+            SetItem.Assignment next =
+                    item instanceof SetPropContext property
+                            ? assignment(
+                                    property.expression2(),
+                                    expressions.expression(property.expression()))
+                            : null;
+            if (!adjacent.isEmpty()
+                    && (next == null || !next.entity().equals(adjacent.getFirst().entity()))) {
+                items.add(new SetItem.Assignments(adjacent));
+                adjacent.clear();
+            }
+            if (next == null) {
+                items.add(change(item));
+            } else {
+                adjacent.add(next);
+            }
         }
-        if (!adjacent.isEmpty()) { items.add(new SetItem.Assignments(adjacent)); }
+        if (!adjacent.isEmpty()) {
+            items.add(new SetItem.Assignments(adjacent));
+        }
         return items;
     }
 
     private SetItem change(SetItemContext context) {
         return switch (context) {
-            case SetPropsContext replace -> new SetItem.AllProperties(ExpressionBuilder.variable(replace.variable()), expressions.expression(replace.expression()), true);
-            case AddPropContext add -> new SetItem.AllProperties(ExpressionBuilder.variable(add.variable()), expressions.expression(add.expression()), false);
-            case SetLabelsIsContext labels -> labels(labels.variable(), labels.nodeLabelsIs(), true);
+            case SetPropsContext replace ->
+                    new SetItem.AllProperties(
+                            ExpressionBuilder.variable(replace.variable()),
+                            expressions.expression(replace.expression()),
+                            true);
+            case AddPropContext add ->
+                    new SetItem.AllProperties(
+                            ExpressionBuilder.variable(add.variable()),
+                            expressions.expression(add.expression()),
+                            false);
+            case SetLabelsIsContext labels ->
+                    labels(labels.variable(), labels.nodeLabelsIs(), true);
             case SetLabelsContext labels -> labels(labels.variable(), labels.nodeLabels(), true);
             default -> throw SourcePositions.unsupported(context);
         };
@@ -87,21 +135,31 @@ final class UpdateBuilder {
 
     private SetItem removal(RemoveItemContext context) {
         return switch (context) {
-            case RemovePropContext property -> new SetItem.Assignments(List.of(assignment(property.expression2(), new Literal(null))));
-            case RemoveLabelsIsContext labels -> labels(labels.variable(), labels.nodeLabelsIs(), false);
-            case RemoveLabelsContext labels -> labels(labels.variable(), labels.nodeLabels(), false);
+            case RemovePropContext property ->
+                    new SetItem.Assignments(
+                            List.of(assignment(property.expression2(), new Literal(null))));
+            case RemoveLabelsIsContext labels ->
+                    labels(labels.variable(), labels.nodeLabelsIs(), false);
+            case RemoveLabelsContext labels ->
+                    labels(labels.variable(), labels.nodeLabels(), false);
             default -> throw SourcePositions.unsupported(context);
         };
     }
 
     private SetItem.Assignment assignment(Expression2Context context, Expression value) {
         Expression target = expressions.expression(context);
-        if (target instanceof PropertyAccess || target instanceof Subscript) { return new SetItem.Assignment(target, value); }
-        throw CypherError.UNEXPECTED_SYNTAX.at(SourcePositions.of(context), "Name a property, like 'person.name'.");
+        if (target instanceof PropertyAccess || target instanceof Subscript) {
+            return new SetItem.Assignment(target, value);
+        }
+        throw CypherError.UNEXPECTED_SYNTAX.at(
+                SourcePositions.of(context), "Name a property, like 'person.name'.");
     }
 
     private SetItem labels(VariableContext target, ParserRuleContext labels, boolean add) {
-        return new SetItem.Labels(ExpressionBuilder.variable(target), labels.getRuleContexts(ParserRuleContext.class).stream().map(this::label).toList(), add);
+        return new SetItem.Labels(
+                ExpressionBuilder.variable(target),
+                labels.getRuleContexts(ParserRuleContext.class).stream().map(this::label).toList(),
+                add);
     }
 
     private Expression label(ParserRuleContext context) {

@@ -62,7 +62,8 @@ public record SelectPaths(QueryPlan matches, Slot limit, Selector selector) impl
     private final class Selection extends RowOperator {
         private final SlotSet carried;
         private final SlotSet results = new SlotSet(results());
-        private final Selector selector; private final SubqueryRun run;
+        private final Selector selector;
+        private final SubqueryRun run;
         private final RowBuffer selected;
         private int returned;
         private Batch out;
@@ -70,7 +71,8 @@ public record SelectPaths(QueryPlan matches, Slot limit, Selector selector) impl
         Selection(Operator input, SlotSet carried, Execution execution) {
             super(input, execution);
             this.carried = carried;
-            this.selector = selector().bind(execution.parameters()); this.run = new SubqueryRun(matches, execution);
+            this.selector = selector().bind(execution.parameters());
+            this.run = new SubqueryRun(matches, execution);
             this.selected = new RowBuffer(execution, results);
             this.out = execution.batch();
         }

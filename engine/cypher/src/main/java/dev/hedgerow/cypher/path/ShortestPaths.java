@@ -60,14 +60,16 @@ public record ShortestPaths(
     /** Chooses the search for each pair of nodes. */
     private final class Search {
         private final Execution execution;
-        private final Selector selector; private final Reservation memory;
+        private final Selector selector;
+        private final Reservation memory;
         private final RelationshipSet set;
         private @Nullable BidirectionalSearch single;
         private @Nullable PathSearch several;
 
         Search(Execution execution) {
             this.execution = execution;
-            this.selector = selector().bind(execution.parameters()); this.memory = new Reservation(execution.budget());
+            this.selector = selector().bind(execution.parameters());
+            this.memory = new Reservation(execution.budget());
             this.set = PathWalk.relationships(path, execution.graph());
         }
 

@@ -1,11 +1,10 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Clause.Match;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
-import dev.hedgerow.cypher.ast.Expression.Parameter;
+import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Pipeline;
@@ -266,7 +265,7 @@ public final class QueryPlanner {
                 return updates.merge(merge, scope);
             }
             case Clause.SetProperties(var items) -> updates.set(items, scope);
-            
+
             case Clause.Delete delete -> updates.delete(delete, scope);
             case Clause.Foreach(var variable, Expression list, var clauses) -> {
                 Slot slot = context.slot(Slot.Kind.VALUE);
@@ -280,8 +279,16 @@ public final class QueryPlanner {
                 return subquery(call, scope, steps);
             }
             case Clause.InTransactions batched -> { // only EXPLAIN uses this plan; see BatchedQuery
-       Scope called = subquery(batched.call(), scope, steps); return batched.status() == null ? called : clause(new Clause.Unwind(new MapLiteral(Map.of()), batched.status()), called, steps); }
-      case Clause.CallProcedure call -> { return procedure(call, scope, steps);
+                Scope called = subquery(batched.call(), scope, steps);
+                return batched.status() == null
+                        ? called
+                        : clause(
+                                new Clause.Unwind(new MapLiteral(Map.of()), batched.status()),
+                                called,
+                                steps);
+            }
+            case Clause.CallProcedure call -> {
+                return procedure(call, scope, steps);
             }
             case Clause.Return _, Clause.With _ ->
                     throw new IllegalStateException("A projection is planned with its input");
@@ -371,17 +378,33 @@ public final class QueryPlanner {
                 }
             }
         }
-        List<CompiledExpression> arguments = call.arguments() != null ? call.arguments().stream().map(each -> expressions.compile(each, scope)).toList()
-        : procedure.inputs().stream().map(QueryPlanner::implicit).toList();
-      if (procedure.isUpdate()) { steps.add(new ReadAll()); }
-      steps.add(new CallProcedure(procedure, arguments, results));
-      if (procedure.isUpdate()) { steps.add(new ReadAll()); }
-      if (call.where() != null) {
+        List<CompiledExpression> arguments =
+                call.arguments() != null
+                        ? call.arguments().stream()
+                                .map(each -> expressions.compile(each, scope))
+                                .toList()
+                        : procedure.inputs().stream().map(QueryPlanner::implicit).toList();
+        if (procedure.isUpdate()) {
+            steps.add(new ReadAll());
+        }
+        steps.add(new CallProcedure(procedure, arguments, results));
+        if (procedure.isUpdate()) {
+            steps.add(new ReadAll());
+        }
+        if (call.where() != null) {
             steps.add(new Filter(expressions.condition(call.where(), extended)));
         }
         return extended;
     }
 
-/** An argument of a call without parentheses, which is the parameter of its name. */
-    private static CompiledExpression implicit(Procedure.Field input) { return new CompiledExpression((execution, _, _) -> input.optional() ? execution.parameters().get(input.name()) : execution.parameter(input.name()), SlotBits.NONE, "$" + input.name()); }
+    /** An argument of a call without parentheses, which is the parameter of its name. */
+    private static CompiledExpression implicit(Procedure.Field input) {
+        return new CompiledExpression(
+                (execution, _, _) ->
+                        input.optional()
+                                ? execution.parameters().get(input.name())
+                                : execution.parameter(input.name()),
+                SlotBits.NONE,
+                "$" + input.name());
+    }
 }

@@ -1,13 +1,8 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.ast.DynamicLabels;
-import dev.hedgerow.cypher.value.Names;
-import java.util.Objects;
-import java.util.stream.Stream;
-import dev.hedgerow.cypher.update.WrittenLabels;
-
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ast.Clause;
+import dev.hedgerow.cypher.ast.DynamicLabels;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.Literal;
@@ -31,12 +26,14 @@ import dev.hedgerow.cypher.update.Delete;
 import dev.hedgerow.cypher.update.Merge;
 import dev.hedgerow.cypher.update.PropertyChange;
 import dev.hedgerow.cypher.update.SetProperties;
+import dev.hedgerow.cypher.update.WrittenLabels;
+import dev.hedgerow.cypher.value.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the clauses that change the graph. */
@@ -89,7 +86,9 @@ final class UpdatePlanner {
             } else if (seen.add(node.variable())) {
                 nodes.add(
                         new Creation.Node(
-                                slot, labels(node.labels(), node.where(), scope), properties(node.properties(), scope)));
+                                slot,
+                                labels(node.labels(), node.where(), scope),
+                                properties(node.properties(), scope)));
             }
         }
         var relationships = new ArrayList<Creation.Relationship>();
@@ -136,14 +135,32 @@ final class UpdatePlanner {
         return map == null ? null : expressions.compile(map, scope);
     }
 
-    private WrittenLabels labels(@Nullable LabelExpression constant, @Nullable Expression predicate, Scope scope) {
-      Stream<Expression> names = constant == null ? Stream.empty() : constant.names().map(each -> new Literal(each.name()));
-      return labels(Stream.concat(names, Objects.requireNonNull(DynamicLabels.required(predicate)).stream()).toList(), scope); }
+    private WrittenLabels labels(
+            @Nullable LabelExpression constant, @Nullable Expression predicate, Scope scope) {
+        Stream<Expression> names =
+                constant == null
+                        ? Stream.empty()
+                        : constant.names().map(each -> new Literal(each.name()));
+        return labels(
+                Stream.concat(
+                                names,
+                                Objects.requireNonNull(DynamicLabels.required(predicate)).stream())
+                        .toList(),
+                scope);
+    }
 
     private WrittenLabels labels(List<Expression> labels, Scope scope) {
-      var constant = new LinkedHashSet<String>(); var dynamic = new ArrayList<CompiledExpression>();
-      for (Expression each : labels) { if (each instanceof Literal(String name)) { constant.add(Names.one(name)); } else { dynamic.add(expressions.compile(each, scope)); } }
-      return new WrittenLabels(constant, dynamic); }
+        var constant = new LinkedHashSet<String>();
+        var dynamic = new ArrayList<CompiledExpression>();
+        for (Expression each : labels) {
+            if (each instanceof Literal(String name)) {
+                constant.add(Names.one(name));
+            } else {
+                dynamic.add(expressions.compile(each, scope));
+            }
+        }
+        return new WrittenLabels(constant, dynamic);
+    }
 
     /** Builds the path of a created pattern. */
     private Scope path(Pattern pattern, Scope scope) {
@@ -206,7 +223,8 @@ final class UpdatePlanner {
                                 new NodePattern(
                                         each.variable(),
                                         each.labels(),
-                                        asStored(each.properties()), each.where(),
+                                        asStored(each.properties()),
+                                        each.where(),
                                         each.position()))
                         .toList(),
                 pattern.relationships().stream()
@@ -214,7 +232,8 @@ final class UpdatePlanner {
                                 new RelationshipPattern(
                                         each.variable(),
                                         each.types(),
-                                        asStored(each.properties()), each.where(),
+                                        asStored(each.properties()),
+                                        each.where(),
                                         each.direction(),
                                         null,
                                         each.position()))
@@ -248,10 +267,10 @@ final class UpdatePlanner {
                         switch (item) {
                             case Clause.SetItem.Assignments(var all) ->
                                     new PropertyChange.Assignments(
-                                            expressions.compile(
-                                                    all.getFirst().entity(), scope),
+                                            expressions.compile(all.getFirst().entity(), scope),
                                             all.stream()
-                                                    .map(each -> expressions.compile(each.name(), scope))
+                                                    .map(each ->
+                                                            expressions.compile(each.name(), scope))
                                                     .toList(),
                                             all.stream()
                                                     .map(each ->
@@ -263,9 +282,16 @@ final class UpdatePlanner {
                                             expressions.compile(target, scope),
                                             expressions.compile(value, scope),
                                             replace);
-                            case Clause.SetItem.Labels(var target, var labels, boolean add) -> new PropertyChange.Labels(expressions.compile(target, scope), labels(labels, scope), add); }).toList(); }
+                            case Clause.SetItem.Labels(var target, var labels, boolean add) ->
+                                    new PropertyChange.Labels(
+                                            expressions.compile(target, scope),
+                                            labels(labels, scope),
+                                            add);
+                        })
+                .toList();
+    }
 
-void delete(Clause.Delete delete, Scope scope) {
+    void delete(Clause.Delete delete, Scope scope) {
         steps.add(
                 new Delete(
                         delete.detach(),

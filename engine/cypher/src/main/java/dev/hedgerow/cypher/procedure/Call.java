@@ -1,29 +1,31 @@
 package dev.hedgerow.cypher.procedure;
 
-import java.util.function.LongUnaryOperator;
-import java.util.ArrayList;
-import java.util.Arrays;
-import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.EntitySet;
-import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.GraphData;
-import java.util.stream.IntStream;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.cypher.value.Properties;
+import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.cypher.value.ValueFormat;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import java.util.Map;
-import dev.hedgerow.cypher.NodeValue;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.value.Reservation;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import dev.hedgerow.cypher.value.ValueFormat;
-import dev.hedgerow.cypher.ValueSizes;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.cypher.value.Properties;
-/** One call of a procedure: its arguments with their types, its query, and the rows that it returns. */
+/**
+ * One call of a procedure: its arguments with their types, its query, and the rows that it returns.
+ */
 public final class Call {
     private final Procedure procedure;
     private final List<@Nullable Object> arguments;
@@ -32,19 +34,33 @@ public final class Call {
     private final List<List<@Nullable Object>> rows = new ArrayList<>();
     private @Nullable Iterator<List<@Nullable Object>> stream;
 
-    private Call(Procedure procedure, List<@Nullable Object> arguments, Execution execution, Reservation memory) {
-        this.procedure = procedure; this.arguments = arguments; this.execution = execution; this.memory = memory; }
+    private Call(
+            Procedure procedure,
+            List<@Nullable Object> arguments,
+            Execution execution,
+            Reservation memory) {
+        this.procedure = procedure;
+        this.arguments = arguments;
+        this.execution = execution;
+        this.memory = memory;
+    }
 
     /**
      * Calls a procedure. One without columns returns one empty row.
      *
      * @param memory gets the bytes of the rows and of the procedure's own data
      */
-    public static Iterator<List<@Nullable Object>> rows(Procedure procedure, List<@Nullable Object> arguments, Execution execution, Reservation memory) {
+    public static Iterator<List<@Nullable Object>> rows(
+            Procedure procedure,
+            List<@Nullable Object> arguments,
+            Execution execution,
+            Reservation memory) {
         var call = new Call(procedure, arguments, execution, memory);
         arguments.forEach(execution.budget()::visit);
         procedure.body().run(call);
-        if (procedure.outputs().isEmpty()) { return List.<List<@Nullable Object>>of(List.of()).iterator(); }
+        if (procedure.outputs().isEmpty()) {
+            return List.<List<@Nullable Object>>of(List.of()).iterator();
+        }
         return call.stream != null ? call.stream : call.rows.iterator();
     }
 
@@ -56,63 +72,108 @@ public final class Call {
     }
 
     /** Makes the result rows that are computed when they are needed. */
-    void stream(Iterator<List<@Nullable Object>> lazy) { stream = lazy; }
+    void stream(Iterator<List<@Nullable Object>> lazy) {
+        stream = lazy;
+    }
 
     /** Counts memory that the procedure keeps, and the work to fill it. */
-    void reserve(long bytes) { budget().step(1 + (bytes >>> 6)); memory.reserve(bytes); }
+    void reserve(long bytes) {
+        budget().step(1 + (bytes >>> 6));
+        memory.reserve(bytes);
+    }
 
-    Execution execution() { return execution; }
+    Execution execution() {
+        return execution;
+    }
 
-    GraphData graph() { return execution.graph(); }
+    GraphData graph() {
+        return execution.graph();
+    }
 
-    Budget budget() { return execution.budget(); }
+    Budget budget() {
+        return execution.budget();
+    }
 
     /** An argument; null if the call leaves it out. */
-    public @Nullable Object value(int index) { return index < arguments.size() ? arguments.get(index) : null; }
+    public @Nullable Object value(int index) {
+        return index < arguments.size() ? arguments.get(index) : null;
+    }
 
     /** An argument that is not null. */
-    <T> T get(Class<T> type, int index) { return typed(type, procedure.inputs().get(index).name(), value(index)); }
+    <T> T get(Class<T> type, int index) {
+        return typed(type, procedure.inputs().get(index).name(), value(index));
+    }
 
-    /** @param name of the argument or option, for the error */
+    /**
+     * @param name of the argument or option, for the error
+     */
     <T> T typed(Class<T> type, String name, @Nullable Object value) {
-        if (!type.isInstance(value)) { throw failure("'%s' cannot be %s.".formatted(name, ValueFormat.described(value))); }
+        if (!type.isInstance(value)) {
+            throw failure("'%s' cannot be %s.".formatted(name, ValueFormat.described(value)));
+        }
         return type.cast(value);
     }
 
     /** The elements of an argument; null has none. */
-    List<?> list(int index) { return value(index) == null ? List.of() : get(List.class, index); }
+    List<?> list(int index) {
+        return value(index) == null ? List.of() : get(List.class, index);
+    }
 
     /** The entries of an argument; null has none. */
-    Map<String, @Nullable Object> map(int index) { Object value = value(index); return value == null ? Map.of() : Properties.all(value); }
+    Map<String, @Nullable Object> map(int index) {
+        Object value = value(index);
+        return value == null ? Map.of() : Properties.all(value);
+    }
 
     /** A map of options, of which none may be unknown. */
     Options options(int index, String... known) {
         Map<String, @Nullable Object> values = map(index);
         for (String name : values.keySet()) {
-            if (!List.of(known).contains(name)) { throw failure("The option %s is not supported. The options are %s.".formatted(ValueFormat.described(name), List.of(known))); }
+            if (!List.of(known).contains(name)) {
+                throw failure(
+                        "The option %s is not supported. The options are %s."
+                                .formatted(ValueFormat.described(name), List.of(known)));
+            }
         }
         return new Options(this, values);
     }
 
     /** The {@code config} argument of a call. */
     record Options(Call call, Map<String, @Nullable Object> values) {
-        <T> T get(Class<T> type, String name, T otherwise) { return values.get(name) == null ? otherwise : call.typed(type, name, values.get(name)); }
+        <T> T get(Class<T> type, String name, T otherwise) {
+            return values.get(name) == null ? otherwise : call.typed(type, name, values.get(name));
+        }
 
         /** A limit; without one, or for a negative one, the largest. */
-        long limit(String name, long otherwise) { long limit = get(Number.class, name, otherwise).longValue(); return limit < 0 ? Long.MAX_VALUE : limit; }
+        long limit(String name, long otherwise) {
+            long limit = get(Number.class, name, otherwise).longValue();
+            return limit < 0 ? Long.MAX_VALUE : limit;
+        }
     }
 
     /** An argument that is a node of the graph. */
-    NodeValue node(int index) { return nodes(get(NodeValue.class, index)).getFirst(); }
+    NodeValue node(int index) {
+        return nodes(get(NodeValue.class, index)).getFirst();
+    }
 
     /** The nodes that a node, an id, an element id or a list of these stands for. */
     List<NodeValue> nodes(@Nullable Object value) {
-        return each(value).map(each -> each instanceof NodeValue node && !node.isVirtual() ? node : present(findNode(each), "node", each)).toList();
+        return each(value)
+                .map(each ->
+                        each instanceof NodeValue node && !node.isVirtual()
+                                ? node
+                                : present(findNode(each), "node", each))
+                .toList();
     }
 
     /** The same for relationships. */
     List<RelationshipValue> relationships(@Nullable Object value) {
-        return each(value).map(each -> each instanceof RelationshipValue relationship && !relationship.isVirtual() ? relationship : present(findRelationship(each), "relationship", each)).toList();
+        return each(value)
+                .map(each ->
+                        each instanceof RelationshipValue relationship && !relationship.isVirtual()
+                                ? relationship
+                                : present(findRelationship(each), "relationship", each))
+                .toList();
     }
 
     private Stream<?> each(@Nullable Object value) {
@@ -122,7 +183,9 @@ public final class Call {
     }
 
     private <T> T present(@Nullable T entity, String kind, @Nullable Object id) {
-        if (entity == null) { throw failure("The graph has no %s for %s.".formatted(kind, ValueFormat.described(id))); }
+        if (entity == null) {
+            throw failure("The graph has no %s for %s.".formatted(kind, ValueFormat.described(id)));
+        }
         return entity;
     }
 
@@ -133,24 +196,46 @@ public final class Call {
     }
 
     @Nullable RelationshipValue findRelationship(@Nullable Object id) {
-        long found = find(graph().relationships(_ -> true), id, graph()::relationshipId, graph()::numericRelationshipId);
+        long found =
+                find(
+                        graph().relationships(_ -> true),
+                        id,
+                        graph()::relationshipId,
+                        graph()::numericRelationshipId);
         return found == GraphData.NONE ? null : new RelationshipValue(graph(), found);
     }
 
-    private long find(EntitySet entities, @Nullable Object id, LongFunction<String> elementId, LongUnaryOperator numericId) {
-        LongStream found = switch (id) {
-            case String text -> read(entities.identified(text)).filter(each -> elementId.apply(each).equals(text));
-            case Long number -> read(entities.numbered(number)).filter(each -> numericId.applyAsLong(each) == number);
-            case null, default -> LongStream.empty();
-        };
+    private long find(
+            EntitySet entities,
+            @Nullable Object id,
+            LongFunction<String> elementId,
+            LongUnaryOperator numericId) {
+        LongStream found =
+                switch (id) {
+                    case String text ->
+                            read(entities.identified(text))
+                                    .filter(each -> elementId.apply(each).equals(text));
+                    case Long number ->
+                            read(entities.numbered(number))
+                                    .filter(each -> numericId.applyAsLong(each) == number);
+                    case null, default -> LongStream.empty();
+                };
         return found.findFirst().orElse(GraphData.NONE);
     }
 
     /** The entities of a cursor, within the deadline. */
     LongStream read(EntitySet.Cursor cursor) {
         var page = new long[64];
-        return IntStream.generate(() -> cursor.next(page)).takeWhile(count -> count > 0).boxed().flatMapToLong(count -> { budget().batch(count); return Arrays.stream(page, 0, count); });
+        return IntStream.generate(() -> cursor.next(page))
+                .takeWhile(count -> count > 0)
+                .boxed()
+                .flatMapToLong(count -> {
+                    budget().batch(count);
+                    return Arrays.stream(page, 0, count);
+                });
     }
 
-    RuntimeException failure(String sentence) { return CypherError.PROCEDURE_CALL_FAILED.of(procedure.name() + ": " + sentence); }
+    RuntimeException failure(String sentence) {
+        return CypherError.PROCEDURE_CALL_FAILED.of(procedure.name() + ": " + sentence);
+    }
 }

@@ -1,72 +1,154 @@
 package dev.hedgerow.cypher.procedure;
 
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import dev.hedgerow.kernel.Clock;
-import java.util.Collection;
-import dev.hedgerow.cypher.value.CypherType;
-import java.time.Duration;
-import java.util.function.Function;
 import dev.hedgerow.cypher.GraphVocabulary;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.cypher.value.CypherType;
+import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import dev.hedgerow.cypher.NodeValue;
 import java.util.Objects;
-import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.SchemaRule;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.hedgerow.cypher.value.ValueFormat;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The procedures {@code db} and {@code dbms}, and APOC's utilities. */
 final class DatabaseProcedures {
-    /** The release of Neo4j whose interface applications can expect. They choose their syntax by it. */
+    /**
+     * The release of Neo4j whose interface applications can expect. They choose their syntax by it.
+     */
     private static final String COMPATIBLE_VERSION = "5.26.0";
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("%[sd]"); private static final long SLEEP_SLICE_MILLIS = 20;
+    private static final Pattern PLACEHOLDER = Pattern.compile("%[sd]");
+    private static final long SLEEP_SLICE_MILLIS = 20;
 
     private DatabaseProcedures() {}
 
     static List<Procedure> all() {
         return List.of(
-            names("db.labels() YIELD label: STRING", "The labels; with a schema, its node types and interfaces.", GraphVocabulary::labels),
-            names("db.relationshipTypes() YIELD relationshipType: STRING", "The relationship types.", GraphVocabulary::relationshipTypes),
-            names("db.propertyKeys() YIELD propertyKey: STRING", "The names of all properties.", each -> Stream.concat(each.nodeProperties().stream(), each.relationshipProperties().stream()).toList()),
-            Procedure.reading("db.ping() YIELD success: BOOLEAN", "True, if the graph can be read.", call -> call.emit(true)),
-            Procedure.reading("dbms.components() YIELD name: STRING, versions: LIST, edition: STRING", "The release of Neo4j that Hedgerow is compatible with. Applications choose their syntax by it.",
-                call -> call.emit("Neo4j Kernel", List.of(COMPATIBLE_VERSION), "community")),
-            Procedure.reading("db.awaitIndexes(timeOutSeconds?: INTEGER)", "Returns at once, because `CREATE INDEX` returns when its index is online.", _ -> {}),
-            Procedure.reading("db.awaitIndex(indexName: STRING, timeOutSeconds?: INTEGER)", "Fails if there is no such index.", DatabaseProcedures::awaitIndex),
-            Procedure.reading("db.schema.nodeTypeProperties() YIELD nodeType: STRING, nodeLabels: LIST, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN", "The properties of each set of labels. It reads all nodes.",
-                call -> PropertyCensus.ofNodes(call, typeName(call)).forEach((labels, census) -> emit(call, List.of(PropertyCensus.title(labels), labels), census))),
-            Procedure.reading("db.schema.relTypeProperties() YIELD relType: STRING, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN", "The properties of each relationship type. It reads all relationships.",
-                call -> PropertyCensus.ofRelationships(call, call.graph()::type, typeName(call)).forEach((type, census) -> emit(call, List.of(PropertyCensus.title(List.of(type))), census))),
-            Procedure.reading("db.schema.visualization() YIELD nodes: LIST, relationships: LIST", "A virtual node for each label, and a relationship from each source label of a type to each of its target labels.", DatabaseProcedures::visualization),
-            Procedure.reading("apoc.util.sleep(duration: INTEGER)", "Waits for some milliseconds, within the query's deadline.", DatabaseProcedures::sleep),
-            Procedure.reading("apoc.util.validate(predicate: BOOLEAN, message: STRING, params: LIST)", "Fails if the predicate is true. The parameters replace `%s` and `%d` in the message.", DatabaseProcedures::validate));
+                names(
+                        "db.labels() YIELD label: STRING",
+                        "The labels; with a schema, its node types and interfaces.",
+                        GraphVocabulary::labels),
+                names(
+                        "db.relationshipTypes() YIELD relationshipType: STRING",
+                        "The relationship types.",
+                        GraphVocabulary::relationshipTypes),
+                names(
+                        "db.propertyKeys() YIELD propertyKey: STRING",
+                        "The names of all properties.",
+                        each ->
+                                Stream.concat(
+                                                each.nodeProperties().stream(),
+                                                each.relationshipProperties().stream())
+                                        .toList()),
+                Procedure.reading(
+                        "db.ping() YIELD success: BOOLEAN",
+                        "True, if the graph can be read.",
+                        call -> call.emit(true)),
+                Procedure.reading(
+                        "dbms.components() YIELD name: STRING, versions: LIST, edition: STRING",
+                        "The release of Neo4j that Hedgerow is compatible with. Applications choose their syntax by it.",
+                        call ->
+                                call.emit(
+                                        "Neo4j Kernel", List.of(COMPATIBLE_VERSION), "community")),
+                Procedure.reading(
+                        "db.awaitIndexes(timeOutSeconds?: INTEGER)",
+                        "Returns at once, because `CREATE INDEX` returns when its index is online.",
+                        _ -> {}),
+                Procedure.reading(
+                        "db.awaitIndex(indexName: STRING, timeOutSeconds?: INTEGER)",
+                        "Fails if there is no such index.",
+                        DatabaseProcedures::awaitIndex),
+                Procedure.reading(
+                        "db.schema.nodeTypeProperties() YIELD nodeType: STRING, nodeLabels: LIST, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN",
+                        "The properties of each set of labels. It reads all nodes.",
+                        call ->
+                                PropertyCensus.ofNodes(call, typeName(call))
+                                        .forEach((labels, census) ->
+                                                emit(
+                                                        call,
+                                                        List.of(
+                                                                PropertyCensus.title(labels),
+                                                                labels),
+                                                        census))),
+                Procedure.reading(
+                        "db.schema.relTypeProperties() YIELD relType: STRING, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN",
+                        "The properties of each relationship type. It reads all relationships.",
+                        call ->
+                                PropertyCensus.ofRelationships(
+                                                call, call.graph()::type, typeName(call))
+                                        .forEach((type, census) ->
+                                                emit(
+                                                        call,
+                                                        List.of(
+                                                                PropertyCensus.title(
+                                                                        List.of(type))),
+                                                        census))),
+                Procedure.reading(
+                        "db.schema.visualization() YIELD nodes: LIST, relationships: LIST",
+                        "A virtual node for each label, and a relationship from each source label of a type to each of its target labels.",
+                        DatabaseProcedures::visualization),
+                Procedure.reading(
+                        "apoc.util.sleep(duration: INTEGER)",
+                        "Waits for some milliseconds, within the query's deadline.",
+                        DatabaseProcedures::sleep),
+                Procedure.reading(
+                        "apoc.util.validate(predicate: BOOLEAN, message: STRING, params: LIST)",
+                        "Fails if the predicate is true. The parameters replace `%s` and `%d` in the message.",
+                        DatabaseProcedures::validate));
     }
 
-    private static Procedure names(String signature, String description, Function<GraphVocabulary, Collection<String>> names) {
-        return Procedure.reading(signature, description, call -> new TreeSet<>(names.apply(call.graph().vocabulary())).forEach(call::emit));
+    private static Procedure names(
+            String signature,
+            String description,
+            Function<GraphVocabulary, Collection<String>> names) {
+        return Procedure.reading(
+                signature,
+                description,
+                call -> new TreeSet<>(names.apply(call.graph().vocabulary())).forEach(call::emit));
     }
 
     private static void awaitIndex(Call call) {
         String name = call.get(String.class, 0);
-        if (RuleProcedures.rules(call).stream().noneMatch(each -> each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())) {
-            throw call.failure("There is no index %s. SHOW INDEXES lists them.".formatted(ValueFormat.described(name)));
+        if (RuleProcedures.rules(call).stream()
+                .noneMatch(each ->
+                        each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())) {
+            throw call.failure(
+                    "There is no index %s. SHOW INDEXES lists them."
+                            .formatted(ValueFormat.described(name)));
         }
     }
 
-    private static Function<Object, String> typeName(Call call) { return value -> CypherType.of(value, call.budget()).toString(); }
+    private static Function<Object, String> typeName(Call call) {
+        return value -> CypherType.of(value, call.budget()).toString();
+    }
 
     /** A row for each property after some columns; one with nulls if there is none. */
     private static void emit(Call call, List<Object> first, PropertyCensus census) {
-        if (census.properties().isEmpty()) { call.emit(Stream.concat(first.stream(), Stream.of(null, null, false)).toArray()); }
-        census.properties().forEach((name, property) -> call.emit(Stream.concat(first.stream(), Stream.of(name, property.types().stream().sorted().toList(), property.count() == census.entities())).toArray()));
+        if (census.properties().isEmpty()) {
+            call.emit(Stream.concat(first.stream(), Stream.of(null, null, false)).toArray());
+        }
+        census.properties()
+                .forEach((name, property) ->
+                        call.emit(
+                                Stream.concat(
+                                                first.stream(),
+                                                Stream.of(
+                                                        name,
+                                                        property.types().stream().sorted().toList(),
+                                                        property.count() == census.entities()))
+                                        .toArray()));
     }
 
     private static void visualization(Call call) {
@@ -74,16 +156,42 @@ final class DatabaseProcedures {
         var nodes = new TreeMap<String, NodeValue>();
         for (String label : MetaProcedures.labelCounts(call).keySet()) {
             List<SchemaRule> rules = RuleProcedures.rules(call, true, label).toList();
-            nodes.put(label, graph.node(label, Set.of(label), new TreeMap<>(Map.of("name", label,
-                "indexes", rules.stream().filter(each -> each.kind().isIndex()).map(each -> String.join(",", each.properties())).toList(),
-                "constraints", rules.stream().filter(each -> !each.kind().isIndex()).map(ShowProcedures::statement).toList()))));
+            nodes.put(
+                    label,
+                    graph.node(
+                            label,
+                            Set.of(label),
+                            new TreeMap<>(
+                                    Map.of(
+                                            "name",
+                                            label,
+                                            "indexes",
+                                            rules.stream()
+                                                    .filter(each -> each.kind().isIndex())
+                                                    .map(each ->
+                                                            String.join(",", each.properties()))
+                                                    .toList(),
+                                            "constraints",
+                                            rules.stream()
+                                                    .filter(each -> !each.kind().isIndex())
+                                                    .map(ShowProcedures::statement)
+                                                    .toList()))));
         }
         var relationships = new ArrayList<RelationshipValue>();
-        EndCensus.of(call, _ -> true).forEach((type, ends) -> {
-            for (String source : ends.sources().keySet()) {
-                for (String target : ends.targets().keySet()) { relationships.add(MetaProcedures.connect(call, graph, nodes, List.of(source, type, target), Map.of("name", type))); }
-            }
-        });
+        EndCensus.of(call, _ -> true)
+                .forEach((type, ends) -> {
+                    for (String source : ends.sources().keySet()) {
+                        for (String target : ends.targets().keySet()) {
+                            relationships.add(
+                                    MetaProcedures.connect(
+                                            call,
+                                            graph,
+                                            nodes,
+                                            List.of(source, type, target),
+                                            Map.of("name", type)));
+                        }
+                    }
+                });
         call.emit(List.copyOf(nodes.values()), relationships);
     }
 
@@ -91,7 +199,13 @@ final class DatabaseProcedures {
         Clock clock = call.execution().context().clock();
         for (long left = call.get(Long.class, 0); left > 0; left -= SLEEP_SLICE_MILLIS) {
             Duration slice = Duration.ofMillis(Math.min(left, SLEEP_SLICE_MILLIS));
-            var _ = call.budget().account().offCpu(() -> { clock.sleep(slice); return true; });
+            var _ =
+                    call.budget()
+                            .account()
+                            .offCpu(() -> {
+                                clock.sleep(slice);
+                                return true;
+                            });
             call.budget().check();
         }
     }
@@ -99,7 +213,14 @@ final class DatabaseProcedures {
     private static void validate(Call call) {
         if (Objects.equals(call.value(0), true)) {
             Iterator<?> parameters = call.list(2).iterator();
-            throw call.failure(PLACEHOLDER.matcher(call.get(String.class, 1)).replaceAll(found -> Matcher.quoteReplacement(parameters.hasNext() ? String.valueOf(parameters.next()) : found.group())));
+            throw call.failure(
+                    PLACEHOLDER
+                            .matcher(call.get(String.class, 1))
+                            .replaceAll(found ->
+                                    Matcher.quoteReplacement(
+                                            parameters.hasNext()
+                                                    ? String.valueOf(parameters.next())
+                                                    : found.group())));
         }
     }
 }

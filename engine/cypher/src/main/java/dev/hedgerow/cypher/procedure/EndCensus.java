@@ -4,11 +4,13 @@ import dev.hedgerow.cypher.GraphData;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** How many relationships of one type begin and end at each label, and which labels they connect. */
+/**
+ * How many relationships of one type begin and end at each label, and which labels they connect.
+ */
 final class EndCensus {
     private static final int ENTRY_BYTES = 128;
 
@@ -24,7 +26,12 @@ final class EndCensus {
         GraphData graph = call.graph();
         var all = new TreeMap<String, EndCensus>();
         call.read(graph.relationships(types -> types.stream().anyMatch(isChosen)).scan())
-            .forEach(each -> all.computeIfAbsent(graph.type(each), _ -> new EndCensus()).add(graph.labels(graph.source(each)), graph.labels(graph.target(each)), call));
+                .forEach(each ->
+                        all.computeIfAbsent(graph.type(each), _ -> new EndCensus())
+                                .add(
+                                        graph.labels(graph.source(each)),
+                                        graph.labels(graph.target(each)),
+                                        call));
         return all;
     }
 
@@ -34,16 +41,28 @@ final class EndCensus {
         to.forEach(label -> targets.merge(label, 1L, Long::sum));
         for (String source : from) {
             sources.merge(source, 1L, Long::sum);
-            for (String target : to) { if (pairs.add(List.of(source, target))) { call.reserve(ENTRY_BYTES); } }
+            for (String target : to) {
+                if (pairs.add(List.of(source, target))) {
+                    call.reserve(ENTRY_BYTES);
+                }
+            }
         }
     }
 
-    long count() { return count; }
+    long count() {
+        return count;
+    }
 
-    Map<String, Long> sources() { return sources; }
+    Map<String, Long> sources() {
+        return sources;
+    }
 
-    Map<String, Long> targets() { return targets; }
+    Map<String, Long> targets() {
+        return targets;
+    }
 
     /** The labels of source and target that occur together. */
-    Set<List<String>> pairs() { return pairs; }
+    Set<List<String>> pairs() {
+        return pairs;
+    }
 }

@@ -1,21 +1,24 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.function.Adjacency;
-import dev.hedgerow.cypher.function.ApocTypes;
-import java.util.stream.Collectors;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.function.ApocTypes;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.Map;
-import dev.hedgerow.cypher.NodeValue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
-/** What a sample of the nodes with one label has: properties, other labels, and outgoing relationships. */
+/**
+ * What a sample of the nodes with one label has: properties, other labels, and outgoing
+ * relationships.
+ */
 final class LabelProfile {
     private static final int ENTRY_BYTES = 128;
 
@@ -30,50 +33,86 @@ final class LabelProfile {
         private long leaving;
         private long arriving;
 
-        List<String> targets() { return List.copyOf(targets); }
+        List<String> targets() {
+            return List.copyOf(targets);
+        }
 
         /** The nodes that have such a relationship. */
-        long nodes() { return nodes; }
+        long nodes() {
+            return nodes;
+        }
 
-        long leaving() { return leaving; }
+        long leaving() {
+            return leaving;
+        }
 
         /** The relationships of the type that end at those nodes. */
-        long arriving() { return arriving; }
+        long arriving() {
+            return arriving;
+        }
     }
 
     /**
      * @param sample the most nodes to read
-     * @param maxRels the most relationships of one type and node whose properties and target are read
+     * @param maxRels the most relationships of one type and node whose properties and target are
+     *     read
      * @param types gets the properties of these relationships
      */
-    LabelProfile(Call call, String label, long sample, long maxRels, Map<String, PropertyCensus> types) {
+    LabelProfile(
+            Call call, String label, long sample, long maxRels, Map<String, PropertyCensus> types) {
         GraphData graph = call.graph();
         this.properties = new PropertyCensus(call, ApocTypes::name);
         Adjacency leaving = Adjacency.of(_ -> true, Direction.OUTGOING, call.execution().context());
         var arriving = new HashMap<String, GraphData.NeighbourCursor>();
         GraphData.NodeSet all = graph.nodes(labels -> labels.contains(label));
-        LongStream nodes = call.read(all.size() <= sample ? all.scan() : EntitySet.Cursor.of(all.sample((int) sample)));
+        LongStream nodes =
+                call.read(
+                        all.size() <= sample
+                                ? all.scan()
+                                : EntitySet.Cursor.of(all.sample((int) sample)));
         nodes.forEach(node -> {
             properties.add(graph.nodeProperties(node));
             otherLabels.addAll(graph.labels(node));
-            leaving.of(new NodeValue(graph, node)).stream().collect(Collectors.groupingBy(each -> each.relationship().type())).forEach((type, hops) -> {
-                Outgoing own = outgoing.computeIfAbsent(type, _ -> new Outgoing());
-                own.nodes++;
-                own.leaving += hops.size();
-                own.arriving += arriving.computeIfAbsent(type, _ -> graph.relationships(each -> each.contains(type)).neighbours(Direction.INCOMING)).degree(node);
-                hops.stream().limit(maxRels).forEach(hop -> {
-                    types.computeIfAbsent(type, _ -> new PropertyCensus(call, ApocTypes::name)).add(hop.relationship().properties());
-                    if (own.targets.addAll(hop.node().labels())) { call.reserve(ENTRY_BYTES); }
-                });
-            });
+            leaving.of(new NodeValue(graph, node)).stream()
+                    .collect(Collectors.groupingBy(each -> each.relationship().type()))
+                    .forEach((type, hops) -> {
+                        Outgoing own = outgoing.computeIfAbsent(type, _ -> new Outgoing());
+                        own.nodes++;
+                        own.leaving += hops.size();
+                        own.arriving +=
+                                arriving.computeIfAbsent(
+                                                type,
+                                                _ ->
+                                                        graph.relationships(
+                                                                        each -> each.contains(type))
+                                                                .neighbours(Direction.INCOMING))
+                                        .degree(node);
+                        hops.stream()
+                                .limit(maxRels)
+                                .forEach(hop -> {
+                                    types.computeIfAbsent(
+                                                    type,
+                                                    _ -> new PropertyCensus(call, ApocTypes::name))
+                                            .add(hop.relationship().properties());
+                                    if (own.targets.addAll(hop.node().labels())) {
+                                        call.reserve(ENTRY_BYTES);
+                                    }
+                                });
+                    });
         });
         otherLabels.remove(label);
     }
 
-    PropertyCensus properties() { return properties; }
+    PropertyCensus properties() {
+        return properties;
+    }
 
-    List<String> otherLabels() { return List.copyOf(otherLabels); }
+    List<String> otherLabels() {
+        return List.copyOf(otherLabels);
+    }
 
     /** By type. */
-    Map<String, Outgoing> outgoing() { return outgoing; }
+    Map<String, Outgoing> outgoing() {
+        return outgoing;
+    }
 }

@@ -1,28 +1,33 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.function.Adjacency;
-import java.util.Comparator;
-import dev.hedgerow.cypher.execution.CountedWriter;
 import dev.hedgerow.cypher.Direction;
-import java.util.HashMap;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.execution.CountedWriter;
+import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.update.PropertyMaps;
+import dev.hedgerow.cypher.value.Properties;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.hedgerow.cypher.NodeValue;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.hedgerow.cypher.update.PropertyMaps;
-import dev.hedgerow.cypher.RelationshipValue;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-import dev.hedgerow.cypher.value.Properties;
-/** {@code apoc.refactor.mergeNodes}: moves labels, properties and relationships to the first of some nodes, and deletes the others. */
+/**
+ * {@code apoc.refactor.mergeNodes}: moves labels, properties and relationships to the first of some
+ * nodes, and deletes the others.
+ */
 final class NodeMerge {
-    static final Procedure PROCEDURE = Procedure.writing("apoc.refactor.mergeNodes(nodes: LIST, config?: MAP) YIELD node: NODE",
-        "Merges nodes into the first. `properties` is `overwrite`, `discard`, `combine`, or a map of these by name or regular expression. Other options: `mergeRels`, `produceSelfRel`, `preserveExistingSelfRels`, `singleElementAsArray`.",
-        call -> new NodeMerge(call).run());
+    static final Procedure PROCEDURE =
+            Procedure.writing(
+                    "apoc.refactor.mergeNodes(nodes: LIST, config?: MAP) YIELD node: NODE",
+                    "Merges nodes into the first. `properties` is `overwrite`, `discard`, `combine`, or a map of these by name or regular expression. Other options: `mergeRels`, `produceSelfRel`, `preserveExistingSelfRels`, `singleElementAsArray`.",
+                    call -> new NodeMerge(call).run());
 
     private static final String OVERWRITE = "overwrite";
     private static final String COMBINE = "combine";
@@ -33,7 +38,14 @@ final class NodeMerge {
 
     private NodeMerge(Call call) {
         this.call = call;
-        this.options = call.options(1, "properties", "mergeRels", "produceSelfRel", "preserveExistingSelfRels", "singleElementAsArray");
+        this.options =
+                call.options(
+                        1,
+                        "properties",
+                        "mergeRels",
+                        "produceSelfRel",
+                        "preserveExistingSelfRels",
+                        "singleElementAsArray");
         this.writer = call.execution().writer();
     }
 
@@ -41,41 +53,62 @@ final class NodeMerge {
         var nodes = new LinkedHashSet<>(call.nodes(call.list(0)));
         // an earlier row may have merged some of them already
         nodes.removeIf(each -> writer.isDeleted(each.number()));
-        if (nodes.isEmpty()) { return; }
+        if (nodes.isEmpty()) {
+            return;
+        }
         NodeValue first = nodes.removeFirst();
         Adjacency adjacency = Adjacency.of(_ -> true, Direction.BOTH, call.execution().context());
         boolean producesLoops = options.get(Boolean.class, "produceSelfRel", true);
-        boolean keepsLoops = producesLoops || options.get(Boolean.class, "preserveExistingSelfRels", true);
-        for (Adjacency.Hop hop : keepsLoops ? List.<Adjacency.Hop>of() : adjacency.of(first)) { if (hop.node().equals(first)) { writer.deleteRelationship(hop.relationship().number()); } }
+        boolean keepsLoops =
+                producesLoops || options.get(Boolean.class, "preserveExistingSelfRels", true);
+        for (Adjacency.Hop hop : keepsLoops ? List.<Adjacency.Hop>of() : adjacency.of(first)) {
+            if (hop.node().equals(first)) {
+                writer.deleteRelationship(hop.relationship().number());
+            }
+        }
 
         for (NodeValue other : nodes) {
-            for (Adjacency.Hop hop : adjacency.of(other)) { move(hop.relationship(), other, first, producesLoops); }
+            for (Adjacency.Hop hop : adjacency.of(other)) {
+                move(hop.relationship(), other, first, producesLoops);
+            }
             Set<String> labels = new LinkedHashSet<>(other.labels());
-            Map<String, @Nullable Object> properties = merged(first.properties(), other.properties(), OVERWRITE);
+            Map<String, @Nullable Object> properties =
+                    merged(first.properties(), other.properties(), OVERWRITE);
             writer.deleteNode(other.number());
             writer.addLabels(first.number(), labels);
             PropertyMaps.set(call.execution(), first, properties, false);
         }
-        if (options.get(Boolean.class, "mergeRels", false)) { mergeParallel(adjacency.of(first)); }
+        if (options.get(Boolean.class, "mergeRels", false)) {
+            mergeParallel(adjacency.of(first));
+        }
         call.emit(first);
     }
 
-    private void move(RelationshipValue relationship, NodeValue from, NodeValue to, boolean producesLoops) {
+    private void move(
+            RelationshipValue relationship, NodeValue from, NodeValue to, boolean producesLoops) {
         NodeValue source = relationship.source().equals(from) ? to : relationship.source();
         NodeValue target = relationship.target().equals(from) ? to : relationship.target();
         String type = relationship.type();
         Map<String, Object> properties = new LinkedHashMap<>(relationship.properties());
         writer.deleteRelationship(relationship.number());
-        if (producesLoops || !source.equals(target)) { writer.createRelationship(type, source.number(), target.number(), properties); }
+        if (producesLoops || !source.equals(target)) {
+            writer.createRelationship(type, source.number(), target.number(), properties);
+        }
     }
 
     /** Of the relationships with one type and the same ends, the newest stays, as in APOC. */
     private void mergeParallel(List<Adjacency.Hop> hops) {
         var kept = new HashMap<List<Object>, RelationshipValue>();
-        for (RelationshipValue each : hops.stream().map(Adjacency.Hop::relationship).sorted(Comparator.comparingLong(RelationshipValue::number).reversed()).toList()) {
-            RelationshipValue newer = kept.putIfAbsent(List.of(each.type(), each.source(), each.target()), each);
+        for (RelationshipValue each :
+                hops.stream()
+                        .map(Adjacency.Hop::relationship)
+                        .sorted(Comparator.comparingLong(RelationshipValue::number).reversed())
+                        .toList()) {
+            RelationshipValue newer =
+                    kept.putIfAbsent(List.of(each.type(), each.source(), each.target()), each);
             if (newer != null) {
-                Map<String, @Nullable Object> properties = merged(newer.properties(), each.properties(), COMBINE);
+                Map<String, @Nullable Object> properties =
+                        merged(newer.properties(), each.properties(), COMBINE);
                 writer.deleteRelationship(each.number());
                 PropertyMaps.set(call.execution(), newer, properties, false);
             }
@@ -83,15 +116,18 @@ final class NodeMerge {
     }
 
     /** The assignments that merge other properties into an entity's own. */
-    private Map<String, @Nullable Object> merged(Map<String, Object> own, Map<String, Object> others, String otherwise) {
+    private Map<String, @Nullable Object> merged(
+            Map<String, Object> own, Map<String, Object> others, String otherwise) {
         var assigned = new LinkedHashMap<String, @Nullable Object>();
         others.forEach((name, value) -> {
             Object present = own.get(name);
             switch (Keywords.lower(policy(name, otherwise))) {
                 case OVERWRITE, "override" -> assigned.put(name, value);
                 case "discard" -> assigned.put(name, present == null ? value : present);
-                case COMBINE -> assigned.put(name, present == null ? value : combined(present, value));
-                default -> throw call.failure("'properties' allows overwrite, discard and combine.");
+                case COMBINE ->
+                        assigned.put(name, present == null ? value : combined(present, value));
+                default ->
+                        throw call.failure("'properties' allows overwrite, discard and combine.");
             }
         });
         return assigned;
@@ -99,16 +135,32 @@ final class NodeMerge {
 
     private String policy(String name, String otherwise) {
         Object policies = options.get(Object.class, "properties", otherwise);
-        if (!(policies instanceof Map)) { return call.typed(String.class, "properties", policies); }
+        if (!(policies instanceof Map)) {
+            return call.typed(String.class, "properties", policies);
+        }
         Map<String, @Nullable Object> byPattern = Properties.all(policies);
         // maps have no order, so the longest pattern counts as the most specific
-        return byPattern.keySet().stream().filter(each -> each.equals(name) || Objects.equals(call.execution().context().patterns().matches(name, each), true))
-            .max(Comparator.comparingInt(each -> each.equals(name) ? Integer.MAX_VALUE : each.length())).map(each -> call.typed(String.class, "properties", byPattern.get(each))).orElse(otherwise);
+        return byPattern.keySet().stream()
+                .filter(each ->
+                        each.equals(name)
+                                || Objects.equals(
+                                        call.execution().context().patterns().matches(name, each),
+                                        true))
+                .max(
+                        Comparator.comparingInt(
+                                each -> each.equals(name) ? Integer.MAX_VALUE : each.length()))
+                .map(each -> call.typed(String.class, "properties", byPattern.get(each)))
+                .orElse(otherwise);
     }
 
     private Object combined(Object first, Object second) {
         var all = new LinkedHashSet<Object>();
-        for (Object each : List.of(first, second)) { call.budget().visit(each); all.addAll(each instanceof List<?> list ? list : List.of(each)); }
-        return all.size() == 1 && !options.get(Boolean.class, "singleElementAsArray", false) ? all.getFirst() : List.copyOf(all);
+        for (Object each : List.of(first, second)) {
+            call.budget().visit(each);
+            all.addAll(each instanceof List<?> list ? list : List.of(each));
+        }
+        return all.size() == 1 && !options.get(Boolean.class, "singleElementAsArray", false)
+                ? all.getFirst()
+                : List.copyOf(all);
     }
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.procedure;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -9,8 +9,17 @@ import java.util.stream.Stream;
  *
  * @param isUpdate whether it can change the graph
  */
-public record Procedure(String name, String description, List<Field> inputs, List<Field> outputs, boolean isUpdate, Body body) {
-    public Procedure { inputs = List.copyOf(inputs); outputs = List.copyOf(outputs); }
+public record Procedure(
+        String name,
+        String description,
+        List<Field> inputs,
+        List<Field> outputs,
+        boolean isUpdate,
+        Body body) {
+    public Procedure {
+        inputs = List.copyOf(inputs);
+        outputs = List.copyOf(outputs);
+    }
 
     /**
      * An argument or a column of the result.
@@ -19,30 +28,60 @@ public record Procedure(String name, String description, List<Field> inputs, Lis
      * @param optional whether a call can leave the argument out, which is the same as null
      */
     public record Field(String name, String type, boolean optional) {
-        @Override public String toString() { return name + (optional ? "?: " : ": ") + type; }
+        @Override
+        public String toString() {
+            return name + (optional ? "?: " : ": ") + type;
+        }
     }
 
     /** Computes the rows, each as long as {@code outputs}. */
-    @FunctionalInterface public interface Body { void run(Call call); }
+    @FunctionalInterface
+    public interface Body {
+        void run(Call call);
+    }
 
-    /** @param signature in the notation of {@link #signature} */
-    static Procedure reading(String signature, String description, Body body) { return of(signature, description, false, body); }
+    /**
+     * @param signature in the notation of {@link #signature}
+     */
+    static Procedure reading(String signature, String description, Body body) {
+        return of(signature, description, false, body);
+    }
 
-    static Procedure writing(String signature, String description, Body body) { return of(signature, description, true, body); }
+    static Procedure writing(String signature, String description, Body body) {
+        return of(signature, description, true, body);
+    }
 
     private static Procedure of(String signature, String description, boolean isUpdate, Body body) {
         int open = signature.indexOf('(');
         int close = signature.indexOf(')');
-        return new Procedure(signature.substring(0, open), description, fields(signature.substring(open + 1, close)), fields(signature.substring(close + 1).replace(" YIELD ", "")), isUpdate, body);
+        return new Procedure(
+                signature.substring(0, open),
+                description,
+                fields(signature.substring(open + 1, close)),
+                fields(signature.substring(close + 1).replace(" YIELD ", "")),
+                isUpdate,
+                body);
     }
 
     /** The fields in a text like {@code a: STRING, b?: MAP}. */
     static List<Field> fields(String text) {
-        return Stream.of(text.split(", ", -1)).filter(each -> each.contains(": ")).map(each -> each.split(": ", 2)).map(each -> new Field(each[0].replace("?", ""), each[1], each[0].endsWith("?"))).toList();
+        return Stream.of(text.split(", ", -1))
+                .filter(each -> each.contains(": "))
+                .map(each -> each.split(": ", 2))
+                .map(each -> new Field(each[0].replace("?", ""), each[1], each[0].endsWith("?")))
+                .toList();
     }
 
     /** Such as {@code db.await(name: STRING, seconds?: INTEGER) YIELD ready: BOOLEAN}. */
-    public String signature() { return name + "(" + joined(inputs) + ")" + (outputs.isEmpty() ? "" : " YIELD " + joined(outputs)); }
+    public String signature() {
+        return name
+                + "("
+                + joined(inputs)
+                + ")"
+                + (outputs.isEmpty() ? "" : " YIELD " + joined(outputs));
+    }
 
-    private static String joined(List<Field> fields) { return fields.stream().map(Field::toString).collect(Collectors.joining(", ")); }
+    private static String joined(List<Field> fields) {
+        return fields.stream().map(Field::toString).collect(Collectors.joining(", "));
+    }
 }

@@ -1,14 +1,14 @@
 package dev.hedgerow.cypher.procedure;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import dev.hedgerow.cypher.GraphData;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.LongFunction;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 
 /** The properties of some entities that were read, with their types. */
 final class PropertyCensus {
@@ -24,33 +24,57 @@ final class PropertyCensus {
         private final Set<String> types = new LinkedHashSet<>();
         private long count;
 
-        List<String> types() { return List.copyOf(types); }
+        List<String> types() {
+            return List.copyOf(types);
+        }
 
-        long count() { return count; }
+        long count() {
+            return count;
+        }
     }
 
-    PropertyCensus(Call call, Function<Object, String> typeName) { this.call = call; this.typeName = typeName; call.reserve(ENTRY_BYTES); }
+    PropertyCensus(Call call, Function<Object, String> typeName) {
+        this.call = call;
+        this.typeName = typeName;
+        call.reserve(ENTRY_BYTES);
+    }
 
     /** A census for each set of labels, in which the labels are sorted. It reads all nodes. */
     static Map<List<String>, PropertyCensus> ofNodes(Call call, Function<Object, String> typeName) {
         GraphData graph = call.graph();
         var all = new LinkedHashMap<List<String>, PropertyCensus>();
-        call.read(graph.nodes(_ -> true).scan()).forEach(node -> all.computeIfAbsent(sorted(graph.labels(node)), _ -> new PropertyCensus(call, typeName)).add(graph.nodeProperties(node)));
+        call.read(graph.nodes(_ -> true).scan())
+                .forEach(node ->
+                        all.computeIfAbsent(
+                                        sorted(graph.labels(node)),
+                                        _ -> new PropertyCensus(call, typeName))
+                                .add(graph.nodeProperties(node)));
         return all;
     }
 
     /** A census for each group of relationships. It reads all of them. */
-    static <K> Map<K, PropertyCensus> ofRelationships(Call call, LongFunction<K> group, Function<Object, String> typeName) {
+    static <K> Map<K, PropertyCensus> ofRelationships(
+            Call call, LongFunction<K> group, Function<Object, String> typeName) {
         GraphData graph = call.graph();
         var all = new LinkedHashMap<K, PropertyCensus>();
-        call.read(graph.relationships(_ -> true).scan()).forEach(each -> all.computeIfAbsent(group.apply(each), _ -> new PropertyCensus(call, typeName)).add(graph.relationshipProperties(each)));
+        call.read(graph.relationships(_ -> true).scan())
+                .forEach(each ->
+                        all.computeIfAbsent(
+                                        group.apply(each), _ -> new PropertyCensus(call, typeName))
+                                .add(graph.relationshipProperties(each)));
         return all;
     }
 
-    static List<String> sorted(Set<String> labels) { return labels.stream().sorted().toList(); }
+    static List<String> sorted(Set<String> labels) {
+        return labels.stream().sorted().toList();
+    }
 
     /** Such as {@code :`A`:`B`}. */
-    static String title(List<String> labels) { return labels.stream().map(each -> ":" + ShowProcedures.quoted(each)).collect(Collectors.joining()); }
+    static String title(List<String> labels) {
+        return labels.stream()
+                .map(each -> ":" + ShowProcedures.quoted(each))
+                .collect(Collectors.joining());
+    }
 
     void add(Map<String, Object> values) {
         entities++;
@@ -58,11 +82,17 @@ final class PropertyCensus {
         values.forEach((name, value) -> {
             Property property = properties.computeIfAbsent(name, _ -> new Property());
             property.count++;
-            if (property.types.add(typeName.apply(value))) { call.reserve(ENTRY_BYTES); }
+            if (property.types.add(typeName.apply(value))) {
+                call.reserve(ENTRY_BYTES);
+            }
         });
     }
 
-    long entities() { return entities; }
+    long entities() {
+        return entities;
+    }
 
-    Map<String, Property> properties() { return properties; }
+    Map<String, Property> properties() {
+        return properties;
+    }
 }

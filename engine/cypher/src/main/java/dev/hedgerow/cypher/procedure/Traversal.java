@@ -1,22 +1,22 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Adjacency;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.hedgerow.cypher.Direction;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.hedgerow.cypher.ast.Keywords;
 import java.util.List;
-import dev.hedgerow.cypher.NodeValue;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.hedgerow.cypher.PathValue;
-import java.util.function.Predicate;
-import dev.hedgerow.cypher.RelationshipValue;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A breadth-first or depth-first search with the filters of {@code apoc.path}. */
 final class Traversal {
@@ -31,71 +31,151 @@ final class Traversal {
     private final Set<Object> visited = new HashSet<>();
 
     /** What may occur only once, and where. */
-    private enum Uniqueness { NODE_GLOBAL, RELATIONSHIP_GLOBAL, NODE_PATH, RELATIONSHIP_PATH, NONE }
+    private enum Uniqueness {
+        NODE_GLOBAL,
+        RELATIONSHIP_GLOBAL,
+        NODE_PATH,
+        RELATIONSHIP_PATH,
+        NONE
+    }
 
     /** A path, as its last step and the path before that. */
-    record Branch(NodeValue node, @Nullable RelationshipValue relationship, @Nullable Branch parent, int length) {
+    record Branch(
+            NodeValue node,
+            @Nullable RelationshipValue relationship,
+            @Nullable Branch parent,
+            int length) {
         PathValue path(Call call) {
             call.reserve(16L * length);
             var nodes = new ArrayList<NodeValue>();
             var relationships = new ArrayList<RelationshipValue>();
-            for (Branch each = this; each != null; each = each.parent) { nodes.add(each.node); if (each.relationship != null) { relationships.add(each.relationship); } }
+            for (Branch each = this; each != null; each = each.parent) {
+                nodes.add(each.node);
+                if (each.relationship != null) {
+                    relationships.add(each.relationship);
+                }
+            }
             return new PathValue(nodes.reversed(), relationships.reversed());
         }
     }
 
-    /** Each part is null if its list is empty. Only paths to ends and terminators are results, if there are any. */
-    private record Filter(@Nullable Predicate<NodeValue> allowed, @Nullable Predicate<NodeValue> denied, @Nullable Predicate<NodeValue> ends, @Nullable Predicate<NodeValue> terminators) {
-        private static boolean has(@Nullable Predicate<NodeValue> list, NodeValue node) { return list != null && list.test(node); }
+    /**
+     * Each part is null if its list is empty. Only paths to ends and terminators are results, if
+     * there are any.
+     */
+    private record Filter(
+            @Nullable Predicate<NodeValue> allowed,
+            @Nullable Predicate<NodeValue> denied,
+            @Nullable Predicate<NodeValue> ends,
+            @Nullable Predicate<NodeValue> terminators) {
+        private static boolean has(@Nullable Predicate<NodeValue> list, NodeValue node) {
+            return list != null && list.test(node);
+        }
 
-        boolean isEnd(NodeValue node) { return has(ends, node) || has(terminators, node); }
+        boolean isEnd(NodeValue node) {
+            return has(ends, node) || has(terminators, node);
+        }
 
-        boolean admits(NodeValue node) { return !has(denied, node) && (allowed == null || allowed.test(node) || isEnd(node)); }
+        boolean admits(NodeValue node) {
+            return !has(denied, node) && (allowed == null || allowed.test(node) || isEnd(node));
+        }
 
-        boolean stopsAt(NodeValue node) { return has(terminators, node); }
+        boolean stopsAt(NodeValue node) {
+            return has(terminators, node);
+        }
 
-        boolean returnsAll() { return ends == null && terminators == null; }
+        boolean returnsAll() {
+            return ends == null && terminators == null;
+        }
     }
 
-    /** @param isTree whether each node is reached once, whatever the option says */
+    /**
+     * @param isTree whether each node is reached once, whatever the option says
+     */
     Traversal(Call call, Call.Options options, boolean isTree) {
         this.call = call;
         this.options = options;
-        String name = Keywords.upper(options.get(String.class, "uniqueness", isTree ? "NODE_GLOBAL" : "RELATIONSHIP_PATH"));
-        List<Uniqueness> supported = isTree ? List.of(Uniqueness.NODE_GLOBAL) : List.of(Uniqueness.values());
-        this.uniqueness = supported.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow(() -> call.failure("'uniqueness' can be %s here.".formatted(supported)));
+        String name =
+                Keywords.upper(
+                        options.get(
+                                String.class,
+                                "uniqueness",
+                                isTree ? "NODE_GLOBAL" : "RELATIONSHIP_PATH"));
+        List<Uniqueness> supported =
+                isTree ? List.of(Uniqueness.NODE_GLOBAL) : List.of(Uniqueness.values());
+        this.uniqueness =
+                supported.stream()
+                        .filter(each -> each.name().equals(name))
+                        .findAny()
+                        .orElseThrow(() ->
+                                call.failure("'uniqueness' can be %s here.".formatted(supported)));
         this.minLevel = options.get(Number.class, "minLevel", 0).longValue();
-        if (isTree && minLevel > 1) { throw call.failure("'minLevel' can be 0 or 1 here."); }
+        if (isTree && minLevel > 1) {
+            throw call.failure("'minLevel' can be 0 or 1 here.");
+        }
         this.labels = labelFilter(options.get(String.class, "labelFilter", ""));
-        this.nodes = new Filter(listed("allowlistNodes", "whitelistNodes"), listed("denylistNodes", "blacklistNodes"), listed("endNodes"), listed("terminatorNodes"));
+        this.nodes =
+                new Filter(
+                        listed("allowlistNodes", "whitelistNodes"),
+                        listed("denylistNodes", "blacklistNodes"),
+                        listed("endNodes"),
+                        listed("terminatorNodes"));
     }
 
     private @Nullable Predicate<NodeValue> listed(String... names) {
-        Set<NodeValue> listed = Stream.of(names).flatMap(each -> call.nodes(options.values().get(each)).stream()).collect(Collectors.toSet());
+        Set<NodeValue> listed =
+                Stream.of(names)
+                        .flatMap(each -> call.nodes(options.values().get(each)).stream())
+                        .collect(Collectors.toSet());
         return listed.isEmpty() ? null : listed::contains;
     }
 
     /** Such as {@code +A|B|-C|>D|/E:F}. A label without an operator has the one before it. */
     private Filter labelFilter(String text) {
-        if (text.contains(",")) { throw call.failure("Sequences of label filters are not supported. Use a quantified path pattern."); }
+        if (text.contains(",")) {
+            throw call.failure(
+                    "Sequences of label filters are not supported. Use a quantified path pattern.");
+        }
         var lists = new HashMap<Character, List<List<String>>>();
         char operator = '+';
         for (String part : text.split("\\|", -1)) {
             call.reserve(BRANCH_BYTES);
             String label = part.strip();
-            if (!label.isEmpty() && "+->/".indexOf(label.charAt(0)) >= 0) { operator = label.charAt(0); label = label.substring(1); }
-            if (!label.isEmpty()) { lists.computeIfAbsent(operator, _ -> new ArrayList<>()).add(Stream.of(label.split(":", -1)).filter(each -> !each.isEmpty() && !each.equals("*")).toList()); }
+            if (!label.isEmpty() && "+->/".indexOf(label.charAt(0)) >= 0) {
+                operator = label.charAt(0);
+                label = label.substring(1);
+            }
+            if (!label.isEmpty()) {
+                lists.computeIfAbsent(operator, _ -> new ArrayList<>())
+                        .add(
+                                Stream.of(label.split(":", -1))
+                                        .filter(each -> !each.isEmpty() && !each.equals("*"))
+                                        .toList());
+            }
         }
-        return new Filter(anyOf(lists.get('+')), anyOf(lists.get('-')), anyOf(lists.get('>')), anyOf(lists.get('/')));
+        return new Filter(
+                anyOf(lists.get('+')),
+                anyOf(lists.get('-')),
+                anyOf(lists.get('>')),
+                anyOf(lists.get('/')));
     }
 
     private @Nullable Predicate<NodeValue> anyOf(@Nullable List<List<String>> alternatives) {
-        return alternatives == null ? null : node -> { call.budget().step(alternatives.size()); return alternatives.stream().anyMatch(node.labels()::containsAll); };
+        return alternatives == null
+                ? null
+                : node -> {
+                    call.budget().step(alternatives.size());
+                    return alternatives.stream().anyMatch(node.labels()::containsAll);
+                };
     }
 
     /** The paths that the options accept, in the order of the search. */
     List<Branch> from(List<NodeValue> starts) {
-        Adjacency adjacency = Adjacency.parse(options.get(String.class, "relationshipFilter", ""), Direction.BOTH, call.execution().context());
+        Adjacency adjacency =
+                Adjacency.parse(
+                        options.get(String.class, "relationshipFilter", ""),
+                        Direction.BOTH,
+                        call.execution().context());
         boolean isBreadthFirst = options.get(Boolean.class, "bfs", true);
         boolean filtersStart = options.get(Boolean.class, "filterStartNode", false);
         long maxLevel = options.limit("maxLevel", -1);
@@ -107,12 +187,28 @@ final class Traversal {
             Branch branch = isBreadthFirst ? pending.removeFirst() : pending.removeLast();
             NodeValue node = branch.node();
             boolean isFiltered = filtersStart || branch.length() > 0;
-            if (!visit(branch) || (isFiltered && !(labels.admits(node) && nodes.admits(node)))) { continue; }
+            if (!visit(branch) || (isFiltered && !(labels.admits(node) && nodes.admits(node)))) {
+                continue;
+            }
             boolean isDeep = branch.length() >= minLevel;
-            if (isDeep && Stream.of(labels, nodes).allMatch(each -> each.returnsAll() || (isFiltered && each.isEnd(node)))) { found.add(branch); }
-            if (branch.length() < maxLevel && !(isFiltered && isDeep && (labels.stopsAt(node) || nodes.stopsAt(node)))) {
+            if (isDeep
+                    && Stream.of(labels, nodes)
+                            .allMatch(each ->
+                                    each.returnsAll() || (isFiltered && each.isEnd(node)))) {
+                found.add(branch);
+            }
+            if (branch.length() < maxLevel
+                    && !(isFiltered && isDeep && (labels.stopsAt(node) || nodes.stopsAt(node)))) {
                 for (Adjacency.Hop hop : adjacency.of(node)) {
-                    if (!visited.contains(hop.node()) && !visited.contains(hop.relationship())) { call.reserve(BRANCH_BYTES); pending.add(new Branch(hop.node(), hop.relationship(), branch, branch.length() + 1)); }
+                    if (!visited.contains(hop.node()) && !visited.contains(hop.relationship())) {
+                        call.reserve(BRANCH_BYTES);
+                        pending.add(
+                                new Branch(
+                                        hop.node(),
+                                        hop.relationship(),
+                                        branch,
+                                        branch.length() + 1));
+                    }
                 }
             }
         }
@@ -125,11 +221,17 @@ final class Traversal {
         Stream<Branch> earlier = Stream.iterate(branch.parent(), Objects::nonNull, Branch::parent);
         return switch (uniqueness) {
             case NODE_GLOBAL -> visited.add(branch.node());
-            case RELATIONSHIP_GLOBAL -> branch.relationship() == null || visited.add(branch.relationship());
+            case RELATIONSHIP_GLOBAL ->
+                    branch.relationship() == null || visited.add(branch.relationship());
             case NODE_PATH -> earlier.noneMatch(each -> each.node().equals(branch.node()));
-            case RELATIONSHIP_PATH -> earlier.noneMatch(each -> Objects.equals(each.relationship(), branch.relationship()));
+            case RELATIONSHIP_PATH ->
+                    earlier.noneMatch(
+                            each -> Objects.equals(each.relationship(), branch.relationship()));
             // as in APOC, a path still does not turn back
-case NONE -> earlier.limit(1).noneMatch(each -> Objects.equals(each.relationship(), branch.relationship()));
+            case NONE ->
+                    earlier.limit(1)
+                            .noneMatch(each ->
+                                    Objects.equals(each.relationship(), branch.relationship()));
         };
     }
 }

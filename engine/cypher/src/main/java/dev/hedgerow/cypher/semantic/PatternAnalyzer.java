@@ -1,9 +1,8 @@
 package dev.hedgerow.cypher.semantic;
 
-import dev.hedgerow.cypher.ast.DynamicLabels;
-
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.ast.DynamicLabels;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
@@ -193,13 +192,17 @@ final class PatternAnalyzer {
         if (merge) {
             refuseParameter(node.properties(), node.position());
         }
-        List<Expression> dynamic = DynamicLabels.required(node.where()); if (dynamic == null || (node.labels() != null && !isConjunction(node.labels()))) {
+        List<Expression> dynamic = DynamicLabels.required(node.where());
+        if (dynamic == null || (node.labels() != null && !isConjunction(node.labels()))) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
-                    node.position(), "The labels of a new node cannot use |, !, % or $any."); } dynamic.forEach(each -> expressions.check(each, variables));
+                    node.position(), "The labels of a new node cannot use |, !, % or $any.");
+        }
+        dynamic.forEach(each -> expressions.check(each, variables));
         labels(node.labels(), StaticType.NODE);
         properties(node.properties(), StaticType.NODE, variables, node.position());
         if (variables.contains(node.variable())) {
-            boolean changed = node.labels() != null || node.where() != null || node.properties() != null;
+            boolean changed =
+                    node.labels() != null || node.where() != null || node.properties() != null;
             if (changed || pattern.relationships().isEmpty()) {
                 throw CypherError.VARIABLE_ALREADY_BOUND.at(
                         node.position(),
@@ -224,11 +227,16 @@ final class PatternAnalyzer {
                     position, "A path of variable length cannot be created.");
         }
         List<Expression> dynamic = DynamicLabels.required(relationship.where());
-      if (dynamic == null || (relationship.types() == null ? dynamic.size() != 1 : !dynamic.isEmpty() || !(relationship.types() instanceof LabelExpression.Name))) {
+        if (dynamic == null
+                || (relationship.types() == null
+                        ? dynamic.size() != 1
+                        : !dynamic.isEmpty()
+                                || !(relationship.types() instanceof LabelExpression.Name))) {
             throw CypherError.NO_SINGLE_RELATIONSHIP_TYPE.at(
                     position, "A new relationship needs exactly one type.");
         }
-        dynamic.forEach(each -> expressions.check(each, variables)); if (!merge && relationship.direction() == Direction.BOTH) {
+        dynamic.forEach(each -> expressions.check(each, variables));
+        if (!merge && relationship.direction() == Direction.BOTH) {
             throw CypherError.REQUIRES_DIRECTED_RELATIONSHIP.at(
                     position, "A new relationship needs a direction.");
         }

@@ -61,15 +61,21 @@ final class ProcedureCheck {
                         "The procedure has no column '%s'.".formatted(each.column()));
             }
             Variable variable = each.variable();
-            if (variable.name().startsWith(" ")) { variables.put(variable.name(), StaticType.ANY); } else { variables.declare(variable.name(), StaticType.ANY, variable.position()); }
+            if (variable.name().startsWith(" ")) {
+                variables.put(variable.name(), StaticType.ANY);
+            } else {
+                variables.declare(variable.name(), StaticType.ANY, variable.position());
+            }
         }
         expressions.checkCondition(call.where(), variables);
         return call.yields().stream().map(each -> each.variable().name()).toList();
     }
 
-    boolean isUpdate(Clause.CallProcedure call) { return procedures.find(call.name()).filter(Procedure::isUpdate).isPresent(); }
+    boolean isUpdate(Clause.CallProcedure call) {
+        return procedures.find(call.name()).filter(Procedure::isUpdate).isPresent();
+    }
 
-private void arguments(
+    private void arguments(
             Clause.CallProcedure call, Procedure procedure, Variables variables, boolean alone) {
         Position position = call.position();
         List<Expression> arguments = call.arguments();
@@ -80,10 +86,16 @@ private void arguments(
             }
             return;
         }
-        long required = procedure.inputs().stream().filter(each -> !each.optional()).count(); if (arguments.size() < required || arguments.size() > procedure.inputs().size()) {
+        long required = procedure.inputs().stream().filter(each -> !each.optional()).count();
+        if (arguments.size() < required || arguments.size() > procedure.inputs().size()) {
             throw CypherError.INVALID_NUMBER_OF_ARGUMENTS.at(
                     position,
-                    "%s accepts %s%d arguments, not %d.".formatted(call.name(), required < procedure.inputs().size() ? required + " to " : "", procedure.inputs().size(), arguments.size()));
+                    "%s accepts %s%d arguments, not %d."
+                            .formatted(
+                                    call.name(),
+                                    required < procedure.inputs().size() ? required + " to " : "",
+                                    procedure.inputs().size(),
+                                    arguments.size()));
         }
         for (int i = 0; i < arguments.size(); i++) {
             Expression argument = arguments.get(i);

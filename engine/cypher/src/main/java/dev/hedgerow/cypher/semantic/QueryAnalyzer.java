@@ -1,8 +1,5 @@
 package dev.hedgerow.cypher.semantic;
 
-import java.util.ArrayList;
-import dev.hedgerow.cypher.procedure.CsvProcedure;
-
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Clause;
@@ -12,8 +9,10 @@ import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,10 +27,14 @@ public final class QueryAnalyzer {
 
     private final List<BatchScope> batches = new ArrayList<>();
 
-    /** @param batches for each {@code IN TRANSACTIONS}, in their order */
+    /**
+     * @param batches for each {@code IN TRANSACTIONS}, in their order
+     */
     public record Analysis(UsedNames names, List<BatchScope> batches) {}
 
-    /** The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery. */
+    /**
+     * The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery.
+     */
     public record BatchScope(List<String> variables, List<String> columns) {}
 
     private QueryAnalyzer(GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
@@ -92,7 +95,10 @@ public final class QueryAnalyzer {
         }
     }
 
-    private boolean changesGraph(Clause clause) { return isUpdate(clause) || (clause instanceof Clause.CallProcedure procedure && procedures.isUpdate(procedure))
+    private boolean changesGraph(Clause clause) {
+        return isUpdate(clause)
+                || (clause instanceof Clause.CallProcedure procedure
+                        && procedures.isUpdate(procedure))
                 || (clause instanceof Clause.CallSubquery call
                         && call.query().parts().stream()
                                 .flatMap(each -> each.clauses().stream())
@@ -104,7 +110,6 @@ public final class QueryAnalyzer {
             case Clause.Create _,
                     Clause.Merge _,
                     Clause.SetProperties _,
-                    
                     Clause.Delete _,
                     Clause.Foreach _ ->
                     true;
@@ -120,7 +125,8 @@ public final class QueryAnalyzer {
     private List<String> query(Query query, Function<Query.Part, Variables> outer, Place place) {
         List<String> columns = null;
         for (Query.Part part : query.parts()) {
-            checkBatches(part, place == Place.QUERY && query.parts().size() == 1); Variables variables = outer.apply(part).copy();
+            checkBatches(part, place == Place.QUERY && query.parts().size() == 1);
+            Variables variables = outer.apply(part).copy();
             List<String> returned = part(part, variables, place);
             if (columns != null && !Set.copyOf(columns).equals(Set.copyOf(returned))) {
                 throw CypherError.DIFFERENT_COLUMNS_IN_UNION.at(
@@ -134,12 +140,16 @@ public final class QueryAnalyzer {
     }
 
     private void checkBatches(Query.Part part, boolean isWholeQuery) {
-      boolean hasWritten = false;
-      for (Clause clause : part.clauses()) {
-        if (clause instanceof Clause.InTransactions batched && (hasWritten || !isWholeQuery)) {
-          throw CypherError.INVALID_CLAUSE_COMPOSITION.at(batched.call().position(), "IN TRANSACTIONS cannot be in a subquery or UNION, or follow a clause that writes."); }
-        hasWritten |= changesGraph(clause);
-      } }
+        boolean hasWritten = false;
+        for (Clause clause : part.clauses()) {
+            if (clause instanceof Clause.InTransactions batched && (hasWritten || !isWholeQuery)) {
+                throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                        batched.call().position(),
+                        "IN TRANSACTIONS cannot be in a subquery or UNION, or follow a clause that writes.");
+            }
+            hasWritten |= changesGraph(clause);
+        }
+    }
 
     private List<String> part(Query.Part part, Variables variables, Place place) {
         List<Clause> clauses = part.clauses();
@@ -163,7 +173,9 @@ public final class QueryAnalyzer {
                 columns = projections.check(projection, null, variables);
             } else if (clause instanceof Clause.CallProcedure call) {
                 List<String> yielded = procedures.check(call, variables, clauses.size() == 1);
-                boolean isWholeQuery = clauses.size() == 1 && !call.name().equals(CsvProcedure.NAME); if (last && !isWholeQuery && !yielded.isEmpty() && place != Place.EXPRESSION) {
+                boolean isWholeQuery =
+                        clauses.size() == 1 && !call.name().equals(CsvProcedure.NAME);
+                if (last && !isWholeQuery && !yielded.isEmpty() && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             call.position(), "A query that reads ends with RETURN.");
                 }
@@ -172,7 +184,11 @@ public final class QueryAnalyzer {
                 clause(clause, variables);
                 boolean ends =
                         isUpdate(clause)
-                                || ((clause instanceof Clause.InTransactions batched ? batched.call() : clause) instanceof Clause.CallSubquery call && !call.query().parts().getFirst().returnsRows());
+                                || ((clause instanceof Clause.InTransactions batched
+                                                        ? batched.call()
+                                                        : clause)
+                                                instanceof Clause.CallSubquery call
+                                        && !call.query().parts().getFirst().returnsRows());
                 if (last && !ends && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             position(clause), "A query that reads ends with RETURN.");
@@ -220,7 +236,8 @@ public final class QueryAnalyzer {
                 Variables inner = variables.with(variable);
                 clauses.forEach(each -> clause(each, inner));
             }
-            case Clause.CallSubquery call -> subquery(call, variables); case Clause.InTransactions batched -> inTransactions(batched, variables);
+            case Clause.CallSubquery call -> subquery(call, variables);
+            case Clause.InTransactions batched -> inTransactions(batched, variables);
             case Clause.CallProcedure _, Clause.Return _ ->
                     throw new IllegalStateException("Not an inner clause: " + clause);
         }
@@ -239,18 +256,36 @@ public final class QueryAnalyzer {
                 variables.type(target);
                 expressions.check(value, variables);
             }
-            case Clause.SetItem.Labels(var target, var labels, _) -> { variables.type(target); for (Expression label : labels) { addWritten(label); expressions.check(label, variables); } } } }
+            case Clause.SetItem.Labels(var target, var labels, _) -> {
+                variables.type(target);
+                for (Expression label : labels) {
+                    addWritten(label);
+                    expressions.check(label, variables);
+                }
+            }
+        }
+    }
 
-    private void addWritten(Expression name) { if (name instanceof Expression.Literal(String text)) { names.addWritten(text); } }
+    private void addWritten(Expression name) {
+        if (name instanceof Expression.Literal(String text)) {
+            names.addWritten(text);
+        }
+    }
 
     private void inTransactions(Clause.InTransactions clause, Variables variables) {
-      for (Expression setting : List.of(clause.rows(), clause.concurrency(), clause.retrySeconds())) { expressions.check(setting, new Variables()); }
-      variables.dropHidden();
-      List<String> before = variables.names();
-      subquery(clause.call(), variables);
-      List<String> after = variables.names();
-      batches.add(new BatchScope(before, after.subList(before.size(), after.size())));
-      if (clause.status() != null) { variables.declare(clause.status().name(), StaticType.MAP, clause.status().position()); } }
+        for (Expression setting :
+                List.of(clause.rows(), clause.concurrency(), clause.retrySeconds())) {
+            expressions.check(setting, new Variables());
+        }
+        variables.dropHidden();
+        List<String> before = variables.names();
+        subquery(clause.call(), variables);
+        List<String> after = variables.names();
+        batches.add(new BatchScope(before, after.subList(before.size(), after.size())));
+        if (clause.status() != null) {
+            variables.declare(clause.status().name(), StaticType.MAP, clause.status().position());
+        }
+    }
 
     private void delete(Clause.Delete delete, Variables variables) {
         for (Expression entity : delete.entities()) {

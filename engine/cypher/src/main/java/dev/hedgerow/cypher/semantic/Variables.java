@@ -106,7 +106,9 @@ final class Variables {
     }
 
     /** Forgets the variables that the query does not name. */
-    void dropHidden() { types.keySet().removeIf(name -> name.startsWith(" ")); }
+    void dropHidden() {
+        types.keySet().removeIf(name -> name.startsWith(" "));
+    }
 
     void replaceBy(Variables others) {
         types.clear();

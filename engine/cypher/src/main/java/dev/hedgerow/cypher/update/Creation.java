@@ -41,12 +41,14 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
     BitSet reads() {
         var expressions = new ArrayList<CompiledExpression>();
         for (Node node : nodes) {
-            expressions.addAll(node.labels().dynamic()); if (node.properties() != null) {
+            expressions.addAll(node.labels().dynamic());
+            if (node.properties() != null) {
                 expressions.add(node.properties());
             }
         }
         for (Relationship relationship : relationships) {
-            expressions.addAll(relationship.type().dynamic()); if (relationship.properties() != null) {
+            expressions.addAll(relationship.type().dynamic());
+            if (relationship.properties() != null) {
                 expressions.add(relationship.properties());
             }
         }
@@ -70,13 +72,15 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
         for (Node node : nodes) {
             Map<String, Object> properties =
                     PropertyMaps.of(node.properties(), execution, batch, row);
-            Set<String> labels = node.labels().all(execution, batch, row); batch.entities(node.slot().index())[row] =
+            Set<String> labels = node.labels().all(execution, batch, row);
+            batch.entities(node.slot().index())[row] =
                     isMerge && relationships.isEmpty()
                             ? writer.mergeNode(labels, properties)
                             : writer.createNode(labels, properties);
         }
         for (Relationship relationship : relationships) {
-            String type = relationship.type().single(execution, batch, row); long source = batch.entities(relationship.source().index())[row];
+            String type = relationship.type().single(execution, batch, row);
+            long source = batch.entities(relationship.source().index())[row];
             long target = batch.entities(relationship.target().index())[row];
             if (source == GraphData.NONE || target == GraphData.NONE) {
                 throw CypherError.MERGE_READ_OWN_WRITES.of(
@@ -87,10 +91,8 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
                     PropertyMaps.of(relationship.properties(), execution, batch, row);
             batch.entities(relationship.slot().index())[row] =
                     isMerge
-                            ? writer.mergeRelationship(
-                                    type, source, target, properties)
-                            : writer.createRelationship(
-                                    type, source, target, properties);
+                            ? writer.mergeRelationship(type, source, target, properties)
+                            : writer.createRelationship(type, source, target, properties);
         }
     }
 }

@@ -72,7 +72,8 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
                 }
             }
         }
-        relationships.removeIf(RelationshipValue::isVirtual); relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
+        relationships.removeIf(RelationshipValue::isVirtual);
+        relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
         NeighbourCursor cursor =
                 execution.graph().relationships(_ -> true).neighbours(Direction.BOTH);
         nodes.removeIf(each -> each.isVirtual() || execution.writer().isDeleted(each.number()));

@@ -1,17 +1,15 @@
 package dev.hedgerow.cypher.update;
 
-import dev.hedgerow.cypher.value.Names;
-
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.value.Names;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +23,9 @@ public sealed interface PropertyChange {
 
     /** Computes all values, then sets the properties; null removes one. */
     record Assignments(
-            CompiledExpression target, List<CompiledExpression> names, List<CompiledExpression> values)
+            CompiledExpression target,
+            List<CompiledExpression> names,
+            List<CompiledExpression> values)
             implements PropertyChange {
         @Override
         public List<CompiledExpression> expressions() {
@@ -47,7 +47,8 @@ public sealed interface PropertyChange {
             implements PropertyChange {
         @Override
         public List<CompiledExpression> expressions() {
-            return Stream.concat(Stream.of(target), labels.dynamic().stream()).toList(); }
+            return Stream.concat(Stream.of(target), labels.dynamic().stream()).toList();
+        }
     }
 
     /** Changes the entity of a row. */
@@ -57,10 +58,15 @@ public sealed interface PropertyChange {
             return;
         }
         switch (this) {
-            case Assignments(_, List<CompiledExpression> names, List<CompiledExpression> values) -> {
+            case Assignments(
+                            _,
+                            List<CompiledExpression> names,
+                            List<CompiledExpression> values) -> {
                 var assigned = new LinkedHashMap<String, @Nullable Object>();
                 for (int i = 0; i < names.size(); i++) {
-                    assigned.put(Names.one(names.get(i).evaluator().value(execution, batch, row)), values.get(i).evaluator().value(execution, batch, row));
+                    assigned.put(
+                            Names.one(names.get(i).evaluator().value(execution, batch, row)),
+                            values.get(i).evaluator().value(execution, batch, row));
                 }
                 PropertyMaps.set(execution, entity, assigned, false);
             }
@@ -82,7 +88,9 @@ public sealed interface PropertyChange {
                 if (add) {
                     execution.writer().addLabels(node.number(), labels.all(execution, batch, row));
                 } else {
-                    execution.writer().removeLabels(node.number(), labels.all(execution, batch, row));
+                    execution
+                            .writer()
+                            .removeLabels(node.number(), labels.all(execution, batch, row));
                 }
             }
         }

@@ -93,8 +93,10 @@ public final class PropertyMaps {
     private static Map<String, Object> copy(GraphData graph, Object entity) {
         return new LinkedHashMap<>(
                 switch (entity) {
-                    case NodeValue node when !node.isVirtual() -> graph.nodeProperties(node.number());
-                    case RelationshipValue relationship when !relationship.isVirtual() -> graph.relationshipProperties(relationship.number());
+                    case NodeValue node when !node.isVirtual() ->
+                            graph.nodeProperties(node.number());
+                    case RelationshipValue relationship when !relationship.isVirtual() ->
+                            graph.relationshipProperties(relationship.number());
                     default -> throw unsuitable(entity);
                 });
     }

@@ -1,11 +1,9 @@
 package dev.hedgerow.cypher.value;
 
-import java.util.Arrays;
-import dev.hedgerow.cypher.PointValue;
-
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import java.time.LocalDate;
@@ -14,6 +12,7 @@ import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +178,8 @@ public final class Comparisons {
             case List<?> first -> lists(first, (List<?>) right);
             case Map<?, ?> first -> maps(first, (Map<?, ?>) right);
             case PathValue first -> lists(elements(first), elements((PathValue) right));
-            case PointValue first -> points(first, (PointValue) right); case DurationValue first -> durations(first, (DurationValue) right);
+            case PointValue first -> points(first, (PointValue) right);
+            case DurationValue first -> durations(first, (DurationValue) right);
             default -> {
                 Integer order = compare(left, right);
                 yield order == null ? left.toString().compareTo(right.toString()) : order;
@@ -194,7 +194,8 @@ public final class Comparisons {
             case RelationshipValue _ -> 2;
             case List<?> _ -> 3;
             case PathValue _ -> 4;
-            case PointValue _ -> 5; case ZonedDateTime _ -> 6;
+            case PointValue _ -> 5;
+            case ZonedDateTime _ -> 6;
             case LocalDateTime _ -> 7;
             case LocalDate _ -> 8;
             case OffsetTime _ -> 9;
@@ -243,8 +244,13 @@ public final class Comparisons {
         return elements;
     }
 
-    private static int points(PointValue left, PointValue right) { return left.srid() != right.srid() ? Integer.compare(left.srid(), right.srid())
-      : Arrays.compare(left.coordinates().toArray(Double[]::new), right.coordinates().toArray(Double[]::new)); }
+    private static int points(PointValue left, PointValue right) {
+        return left.srid() != right.srid()
+                ? Integer.compare(left.srid(), right.srid())
+                : Arrays.compare(
+                        left.coordinates().toArray(Double[]::new),
+                        right.coordinates().toArray(Double[]::new));
+    }
 
     /** By the average length of months and days. */
     private static int durations(DurationValue left, DurationValue right) {

@@ -1,9 +1,8 @@
 package dev.hedgerow.cypher.value;
 
-import dev.hedgerow.cypher.PointValue;
-
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
 import java.time.temporal.Temporal;

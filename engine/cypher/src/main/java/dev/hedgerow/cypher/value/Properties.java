@@ -1,10 +1,9 @@
 package dev.hedgerow.cypher.value;
 
-import dev.hedgerow.cypher.PointValue;
-
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.temporal.TemporalComponents;
 import java.time.temporal.Temporal;
@@ -23,7 +22,8 @@ public final class Properties {
             case NodeValue node -> node.property(name);
             case RelationshipValue relationship -> relationship.property(name);
             case Map<?, ?> map -> map.get(name);
-            case PointValue point -> Points.component(point, name); case Temporal _, DurationValue _ -> TemporalComponents.get(target, name);
+            case PointValue point -> Points.component(point, name);
+            case Temporal _, DurationValue _ -> TemporalComponents.get(target, name);
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
                             CypherError.Type.TYPE,

@@ -17,7 +17,9 @@ public final class RecordedAnswers {
     }
 
     /** The answers of Neo4j 5.26 with APOC Core on {@link #graph()}, by query. */
-    static Map<String, String> ofApoc() { return read("apoc.txt"); }
+    static Map<String, String> ofApoc() {
+        return read("apoc.txt");
+    }
 
     /** Our answers where they differ on purpose; the headings give the reasons. */
     static Map<String, String> differences() {

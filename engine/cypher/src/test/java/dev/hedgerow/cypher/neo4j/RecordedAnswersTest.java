@@ -12,11 +12,17 @@ final class RecordedAnswersTest {
     @Test
     void answersAreThoseOfNeo4j() {
         var expected = new LinkedHashMap<>(RecordedAnswers.ofNeo4j());
-        expected.putAll(RecordedAnswers.differences()); assertAnswers(expected); }
+        expected.putAll(RecordedAnswers.differences());
+        assertAnswers(expected);
+    }
 
-    @Test void answersAreThoseOfApoc() { assertAnswers(RecordedAnswers.ofApoc()); }
+    @Test
+    void answersAreThoseOfApoc() {
+        assertAnswers(RecordedAnswers.ofApoc());
+    }
 
-    private static void assertAnswers(Map<String, String> expected) { var database = new OwnDatabase();
+    private static void assertAnswers(Map<String, String> expected) {
+        var database = new OwnDatabase();
         String graph = RecordedAnswers.graph();
         database.load(graph);
         var wrong = new ArrayList<String>();

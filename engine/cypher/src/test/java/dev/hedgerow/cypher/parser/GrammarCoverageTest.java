@@ -29,13 +29,26 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
  */
 final class GrammarCoverageTest {
     /** Rules whose content does not matter, each with a query that shows its rejection. */
-    private static final Map<String, String> REJECTED = Map.ofEntries(
-      Map.entry("localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1"), Map.entry("useClause", "USE other RETURN 1"), Map.entry("hint", "MATCH (n:A) USING INDEX n:A(id) RETURN n"),
-      Map.entry("searchClause", "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n"),
-      Map.entry("subqueryInTransactionsDisjointByParameters", "CALL () { CREATE () } IN CONCURRENT TRANSACTIONS DISJOINT BY AUTO"),
-      Map.entry("terminateCommand", "TERMINATE TRANSACTION 'a'"), Map.entry("showCurrentGraphTypeCommand", "SHOW CURRENT GRAPH TYPE"), Map.entry("showCurrentUser", "SHOW CURRENT USER"),
-      Map.entry("showSettings", "SHOW SETTINGS"), Map.entry("showTransactions", "SHOW TRANSACTIONS"), Map.entry("showDatabase", "SHOW DATABASES"),
-      Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"), Map.entry("obfuscatedLiteral", "RETURN ******"), Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
+    private static final Map<String, String> REJECTED =
+            Map.ofEntries(
+                    Map.entry("localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1"),
+                    Map.entry("useClause", "USE other RETURN 1"),
+                    Map.entry("hint", "MATCH (n:A) USING INDEX n:A(id) RETURN n"),
+                    Map.entry(
+                            "searchClause",
+                            "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n"),
+                    Map.entry(
+                            "subqueryInTransactionsDisjointByParameters",
+                            "CALL () { CREATE () } IN CONCURRENT TRANSACTIONS DISJOINT BY AUTO"),
+                    Map.entry("terminateCommand", "TERMINATE TRANSACTION 'a'"),
+                    Map.entry("showCurrentGraphTypeCommand", "SHOW CURRENT GRAPH TYPE"),
+                    Map.entry("showCurrentUser", "SHOW CURRENT USER"),
+                    Map.entry("showSettings", "SHOW SETTINGS"),
+                    Map.entry("showTransactions", "SHOW TRANSACTIONS"),
+                    Map.entry("showDatabase", "SHOW DATABASES"),
+                    Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"),
+                    Map.entry("obfuscatedLiteral", "RETURN ******"),
+                    Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
 
     /** A list of keywords that are also names. */
     private static final String NAMES = "unescapedSymbolicNameString";

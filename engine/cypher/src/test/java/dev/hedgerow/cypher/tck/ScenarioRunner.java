@@ -1,11 +1,11 @@
 package dev.hedgerow.cypher.tck;
 
-import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.TestEngine.Table;
+import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.tck.Scenario.Step;
 import dev.hedgerow.cypher.value.Comparisons;
@@ -239,9 +239,19 @@ public final class ScenarioRunner {
                         "Declared by the scenario.",
                         inputs,
                         outputs,
-                        false, call -> rows.stream().filter(row -> !row.isEmpty() && matches(row, inputs.size(), call)).forEach(row -> call.emit(row.subList(inputs.size(), row.size()).toArray())))); }
+                        false,
+                        call ->
+                                rows.stream()
+                                        .filter(row ->
+                                                !row.isEmpty() && matches(row, inputs.size(), call))
+                                        .forEach(row ->
+                                                call.emit(
+                                                        row.subList(inputs.size(), row.size())
+                                                                .toArray()))));
+    }
 
-    private static boolean matches(List<@Nullable Object> row, int arguments, Call call) { for (int i = 0; i < arguments; i++) {
+    private static boolean matches(List<@Nullable Object> row, int arguments, Call call) {
+        for (int i = 0; i < arguments; i++) {
             if (Comparisons.order(row.get(i), call.value(i)) != 0) {
                 return false;
             }
@@ -256,9 +266,7 @@ public final class ScenarioRunner {
                         .map(each -> each.split("::"))
                         .map(each ->
                                 new Procedure.Field(
-                                        each[0].strip(),
-                                        each[1].strip().replace("?", ""),
-                                        false))
+                                        each[0].strip(), each[1].strip().replace("?", ""), false))
                         .toList();
     }
 }
