@@ -46,7 +46,7 @@ from .models import (
 )
 from .operation import Operation, OperationError
 from .result import Result, ResultStream, Row
-from .values import Duration, Edge, Node, Path
+from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
     "AccessError",
@@ -78,6 +78,7 @@ __all__ = [
     "Operation",
     "OperationError",
     "Path",
+    "Point",
     "QueryError",
     "Release",
     "Resolution",

@@ -75,6 +75,7 @@ class Result(Sequence[Row]):
         replayed: Whether an earlier call with the same key made the changes. Then there are no
             rows.
         milliseconds: The time that the node needed.
+        warnings: About names that the query reads and an open graph does not have.
     """
 
     def __init__(
@@ -88,6 +89,7 @@ class Result(Sequence[Row]):
         counts: Mapping[str, Counts] | None = None,
         replayed: bool = False,
         milliseconds: float = 0,
+        warnings: Sequence[str] = (),
     ) -> None:
         self.columns = columns
         self.rows = rows
@@ -97,6 +99,7 @@ class Result(Sequence[Row]):
         self.counts = dict(counts or {})
         self.replayed = replayed
         self.milliseconds = milliseconds
+        self.warnings = tuple(warnings)
 
     def __len__(self) -> int:
         return len(self.rows)
@@ -235,6 +238,7 @@ class ResultStream(Iterator[Row]):
             counts=build(dict[str, Counts], written.get("counts", {})),
             replayed=written.get("replayed", False),
             milliseconds=summary.get("statistics", {}).get("totalMs", 0),
+            warnings=summary.get("warnings", ()),
         )
 
     def close(self) -> None:

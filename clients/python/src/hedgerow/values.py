@@ -152,6 +152,19 @@ class Duration:
         return f"P{date_part}{time_part}"
 
 
+@dataclass(frozen=True, slots=True)
+class Point:
+    """A point with two or three coordinates.
+
+    Attributes:
+        srid: 4326 or 4979 for WGS 84, 7203 or 9157 for Cartesian coordinates.
+        coordinates: x or longitude, y or latitude, and perhaps z or height.
+    """
+
+    srid: int
+    coordinates: tuple[float, ...]
+
+
 def _microseconds(text: str) -> str:
     """Removes the digits after the microseconds, which Python's times do not have."""
     point = text.find(".")
@@ -192,6 +205,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "$time": _parse_time,
     "$localtime": _parse_time,
     "$duration": Duration.parse,
+    "$point": lambda json: Point(json[0], tuple(json[1:])),
     "$decimal": Decimal,
     "$bytes": base64.b64decode,
     "$float": lambda text: float(text.replace("Infinity", "inf")),
@@ -240,6 +254,8 @@ def encode(value: Any) -> Any:
             return {"$decimal": str(value)}
         case date() | time() | timedelta() | Duration():
             return _temporal(value)
+        case Point():
+            return {"$point": [value.srid, *value.coordinates]}
         case UUID():
             return str(value)
         case bytes():

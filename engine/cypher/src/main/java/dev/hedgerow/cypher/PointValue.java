@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.value.Points;
 import java.util.List;
 
 /**
@@ -11,6 +12,15 @@ import java.util.List;
 public record PointValue(int srid, List<Double> coordinates) {
     public PointValue {
         coordinates = List.copyOf(coordinates);
+    }
+
+    /**
+     * A point from a caller. Its longitude is wrapped to the range from -180 to 180.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if there is no such point
+     */
+    public static PointValue checked(int srid, List<Double> coordinates) {
+        return Points.checked(srid, coordinates);
     }
 
     /** Whether the coordinates are degrees of WGS 84, and perhaps a height in metres. */

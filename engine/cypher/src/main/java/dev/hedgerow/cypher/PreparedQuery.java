@@ -105,12 +105,17 @@ public final class PreparedQuery {
     }
 
     /** Runs the parts of a query with {@code IN TRANSACTIONS}. */
-    @FunctionalInterface
     public interface Transactions {
+        /**
+         * Runs a query that only reads, on the newest commit. The sink can block, and can call
+         * {@link #commit}.
+         */
+        void read(PreparedQuery query, Map<String, @Nullable Object> parameters, RowSink sink);
+
         /**
          * Runs a query in a transaction of its own, and commits it. Its rows contain no entities.
          */
-        Outcome run(PreparedQuery query, Map<String, @Nullable Object> parameters);
+        Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters);
 
         /**
          * @param id names the commit that has the changes
@@ -159,9 +164,9 @@ public final class PreparedQuery {
         return mode == QueryMode.PROFILE;
     }
 
-    /** Whether the statement changes the graph, its schema or the catalog. */
+    /** Whether the statement can commit: to the graph, its schema or the catalog. */
     public boolean isUpdate() {
-        return !isExplained() && type() != Type.READ;
+        return !isExplained() && (type() != Type.READ || batches != null);
     }
 
     /** The type of the statement, which {@code EXPLAIN} does not change. */

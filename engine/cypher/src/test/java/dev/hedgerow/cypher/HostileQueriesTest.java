@@ -60,6 +60,31 @@ class HostileQueriesTest {
                 .collect(Collectors.joining(separator));
     }
 
+    static Stream<String> procedures() {
+        return Stream.of(
+                "RETURN apoc.coll.toSet(" + ENDLESS + ")",
+                "RETURN apoc.coll.sum(" + ENDLESS + ")",
+                "RETURN apoc.coll.pairs(" + ENDLESS + ")",
+                "RETURN apoc.coll.partition(" + ENDLESS + ", 1)",
+                "RETURN apoc.coll.intersection(" + ENDLESS + ", [1])",
+                "RETURN apoc.map.fromLists(" + ENDLESS + ", " + ENDLESS + ")",
+                "RETURN apoc.map.clean({a: -1}, [], " + ENDLESS + ")",
+                "RETURN apoc.meta.cypher.type(" + ENDLESS + ")",
+                "RETURN apoc.text.lpad('', 2000000000)",
+                "RETURN apoc.text.distance(apoc.text.lpad('', 500000, 'a'), apoc.text.lpad('', 500000))",
+                "CALL apoc.util.sleep(1000000000)",
+                "CALL apoc.create.addLabels([], " + ENDLESS + ")",
+                "MATCH (a:Dense {i: 1}) CALL apoc.path.expand(a, '', '', 1000, 1000) YIELD path RETURN count(*)",
+                "MATCH (a:Dense {i: 1}) CALL apoc.path.expandConfig(a, {uniqueness: 'NONE', bfs: false}) YIELD path RETURN count(*)",
+                "MATCH (a), (b) CALL apoc.path.subgraphAll(a, {}) YIELD nodes RETURN count(*)",
+                "UNWIND "
+                        + ENDLESS
+                        + " AS i CALL apoc.meta.data({sample: -1}) YIELD label RETURN count(*)",
+                "UNWIND "
+                        + ENDLESS
+                        + " AS i CALL db.schema.visualization() YIELD nodes RETURN count(*)");
+    }
+
     static Stream<String> values() {
         return Stream.of(
                 "RETURN '" + "a".repeat(5_000) + "' =~ '(a+)+b'",
@@ -220,6 +245,7 @@ class HostileQueriesTest {
     /** Statements that change the graph. Each runs on a new graph. */
     static Stream<String> updates() {
         return Stream.of(
+                "UNWIND range(1, 500000) AS i CALL apoc.merge.node(['New'], {i: i}) YIELD node RETURN count(*)",
                 "UNWIND " + ENDLESS + " AS x CREATE (:A {i: x})",
                 "UNWIND range(1, 1000000) AS x CREATE (:A {i: x})-[:R {i: x}]->(:B)",
                 "FOREACH (x IN " + ENDLESS + " | CREATE (:A {i: x}))",
@@ -256,7 +282,7 @@ class HostileQueriesTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"values", "operations", "patterns", "texts"})
+    @MethodSource({"values", "procedures", "operations", "patterns", "texts"})
     void queryEndsInTime(String text) {
         long late = Long.MAX_VALUE;
         for (int run = 0; run < RUNS && late > LATE_MAX.toMillis(); run++) {

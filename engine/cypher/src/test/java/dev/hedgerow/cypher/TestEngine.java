@@ -28,10 +28,7 @@ public final class TestEngine {
             PreparedQuery query, GraphData graph, Map<String, @Nullable Object> parameters) {
         if (query.isBatched()) {
             PreparedQuery.Remainder rest =
-                    query.runBatches(
-                            (part, values) -> commit(part, (MemoryGraph) graph, values),
-                            parameters,
-                            LIMITS);
+                    query.runBatches(new InMemory((MemoryGraph) graph), parameters, LIMITS);
             return run(rest.query(), graph, rest.parameters());
         }
         var rows = new ArrayList<List<@Nullable Object>>();
@@ -39,14 +36,22 @@ public final class TestEngine {
         return new Table(query.columns(), rows);
     }
 
-    private static Outcome commit(
-            PreparedQuery query, MemoryGraph graph, Map<String, @Nullable Object> parameters) {
-        var rows = new ArrayList<List<@Nullable Object>>();
-        return new Outcome(
-                rows,
-                graph.atomically(() -> query.execute(graph, parameters, LIMITS, rows::add))
-                        .counters(),
-                "commit");
+    private record InMemory(MemoryGraph graph) implements PreparedQuery.Transactions {
+        @Override
+        public void read(
+                PreparedQuery query, Map<String, @Nullable Object> parameters, RowSink sink) {
+            run(query, graph, parameters).rows().forEach(sink::accept);
+        }
+
+        @Override
+        public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
+            var rows = new ArrayList<List<@Nullable Object>>();
+            return new Outcome(
+                    rows,
+                    graph.atomically(() -> query.execute(graph, parameters, LIMITS, rows::add))
+                            .counters(),
+                    "commit");
+        }
     }
 
     /** The rows of a query without parameters. */

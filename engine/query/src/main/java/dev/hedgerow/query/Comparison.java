@@ -3,6 +3,8 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.compare.CountedRows;
+import dev.hedgerow.query.compare.ResultComparison;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,4 +63,23 @@ public record Comparison(
 
     /** A row of both results with different values. */
     public record ChangedRow(List<@Nullable Object> from, List<@Nullable Object> to) {}
+
+    /**
+     * @param limit the most listed rows of each kind of difference
+     */
+    static Comparison of(
+            List<String> columns,
+            CountedRows from,
+            CountedRows to,
+            int limit,
+            double milliseconds) {
+        Difference difference = ResultComparison.of(from, to, limit);
+        Counts counts = difference.counts();
+        boolean truncated =
+                !ResultComparison.isPossible(from, to)
+                        || Math.max(counts.changed(), Math.max(counts.added(), counts.removed()))
+                                > limit;
+        return new Comparison(
+                columns, from.count(), to.count(), difference, truncated, milliseconds);
+    }
 }

@@ -100,7 +100,7 @@ public final class GraphTransaction implements AutoCloseable {
                             var update = new Update(executor, tracked, own, allowed);
                             Update.Result last =
                                     options.kind() == Kind.AUTO_COMMIT
-                                            ? update.runAndCommit()
+                                            ? update.autoCommit(query)
                                             : update.run();
                             tracked.log().ended(last.answer().rows().size());
                             return last;

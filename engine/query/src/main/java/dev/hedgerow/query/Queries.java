@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -58,9 +59,21 @@ public final class Queries {
      *     half
      * @param parallel queries that run at the same time
      * @param slow queries that take longer are logged
+     * @param csv what {@code LOAD CSV} may read
      */
     public record Settings(
-            long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {}
+            long bytes,
+            Optional<Path> files,
+            long workingBytes,
+            int parallel,
+            Duration slow,
+            Cypher.CsvSource csv) {
+        /** Settings without {@code LOAD CSV}. */
+        public Settings(
+                long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {
+            this(bytes, files, workingBytes, parallel, slow, Cypher.CsvSource.NONE);
+        }
+    }
 
     public Queries(
             Store store,
@@ -85,7 +98,8 @@ public final class Queries {
                 new WorkScheduler(
                         clock, environment.threads(), settings.parallel(), settings.workingBytes());
         this.executor =
-                new QueryExecutor(versions, releases, running, slow, scheduler, environment);
+                new QueryExecutor(
+                        versions, releases, running, slow, scheduler, settings.csv(), environment);
         store.versions()
                 .onPurge(ranges ->
                         ranges.stream()

@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param committed the commit of a query that changes the graph
  * @param milliseconds from the begin of the execution to the last row
  * @param command that the caller has to execute. Nothing has run or was authorized.
+ * @param warnings about names that an open graph does not have
  */
 public record QueryAnswer(
         GraphVersion version,
@@ -26,7 +28,8 @@ public record QueryAnswer(
         boolean truncated,
         Optional<WriteOutcome.Committed> committed,
         double milliseconds,
-        Optional<SchemaRule.Command> command) {
+        Optional<SchemaRule.Command> command,
+        List<PreparedQuery.Warning> warnings) {
 
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryAnswer(
@@ -36,7 +39,8 @@ public record QueryAnswer(
             boolean truncated,
             Optional<WriteOutcome.Committed> committed,
             double milliseconds,
-            Optional<SchemaRule.Command> command) {
+            Optional<SchemaRule.Command> command,
+            List<PreparedQuery.Warning> warnings) {
         this.version = version;
         this.columns = List.copyOf(columns);
         this.rows = List.copyOf(rows);
@@ -44,23 +48,36 @@ public record QueryAnswer(
         this.committed = committed;
         this.milliseconds = milliseconds;
         this.command = command;
+        this.warnings = List.copyOf(warnings);
     }
 
     static QueryAnswer of(
-            GraphVersion version, List<String> columns, ResultRows rows, double milliseconds) {
+            GraphVersion version,
+            QueryExecutor.Call call,
+            PreparedQuery query,
+            ResultRows rows,
+            double milliseconds) {
         return new QueryAnswer(
                 version,
-                columns,
+                call.columns(query),
                 rows.rows(),
                 rows.isTruncated(),
                 Optional.empty(),
                 milliseconds,
-                Optional.empty());
+                Optional.empty(),
+                query.warnings(version.data().vocabulary()));
     }
 
     static QueryAnswer of(GraphVersion version, SchemaRule.Command command) {
         return new QueryAnswer(
-                version, List.of(), List.of(), false, Optional.empty(), 0, Optional.of(command));
+                version,
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                0,
+                Optional.of(command),
+                List.of());
     }
 
     /** The newest commit that the result contains. */
@@ -70,6 +87,13 @@ public record QueryAnswer(
 
     QueryAnswer committedAs(WriteOutcome.Committed commit) {
         return new QueryAnswer(
-                version, columns, rows, truncated, Optional.of(commit), milliseconds, command);
+                version,
+                columns,
+                rows,
+                truncated,
+                Optional.of(commit),
+                milliseconds,
+                command,
+                warnings);
     }
 }

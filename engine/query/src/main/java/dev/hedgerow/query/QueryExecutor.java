@@ -22,7 +22,6 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
-import dev.hedgerow.query.compare.ResultComparison;
 import dev.hedgerow.query.transaction.LockTable;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.query.transaction.WriteRetries;
@@ -59,11 +58,12 @@ final class QueryExecutor {
             RunningQueries running,
             SlowQueryLog log,
             WorkScheduler scheduler,
+            Cypher.CsvSource files,
             Environment environment) {
         this.versions = versions;
         this.releases = releases;
         this.running = running;
-        this.cypher = new Cypher(environment);
+        this.cypher = new Cypher(environment, files);
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
         this.scheduler = scheduler;
@@ -171,35 +171,40 @@ final class QueryExecutor {
                 call(graph, at, request),
                 access,
                 (call, allowed) -> {
+                    Read read = admitted(call, this::read);
                     QueryAnswer answer =
-                            admitted(call, this::read).orElseGet(() -> update(call, allowed));
+                            read.answer().orElseGet(() -> update(call, read.query(), allowed));
                     call.log().ended(answer.rows().size());
                     return answer;
                 });
     }
 
-    /** Empty for a query that changes the graph. */
-    private Optional<QueryAnswer> read(Call call) {
+    /**
+     * @param answer empty for a query that changes the graph
+     */
+    private record Read(PreparedQuery query, Optional<QueryAnswer> answer) {}
+
+    private Read read(Call call) {
         Plan plan = plan(call, version(call));
         GraphVersion version = plan.version();
-        if (plan.query().isUpdate()) {
-            return plan.query()
-                    .command(call.request().parameters())
-                    .map(command -> QueryAnswer.of(version, command));
+        PreparedQuery query = plan.query();
+        if (query.isUpdate()) {
+            var command = query.command(call.request().parameters());
+            return new Read(query, command.map(each -> QueryAnswer.of(version, each)));
         }
         requireCommit(version, call);
         long begun = clock.nanos();
         var rows = new ResultRows(call.request().limits(), false, call.account());
-        var _ = execute(call, plan.query(), version, version.data(), rows);
-        return Optional.of(
-                QueryAnswer.of(
-                        version, plan.query().columns(), rows, (clock.nanos() - begun) / 1e6));
+        var _ = execute(call, query, version, version.data(), rows);
+        double milliseconds = (clock.nanos() - begun) / 1e6;
+        return new Read(
+                query, Optional.of(QueryAnswer.of(version, call, query, rows, milliseconds)));
     }
 
-    private QueryAnswer update(Call call, WriteAccess access) {
+    private QueryAnswer update(Call call, PreparedQuery query, WriteAccess access) {
         try (Workspace own =
                 workspace(call.graph(), Update.branch(call), true, call.request().owner())) {
-            return new Update(this, call, own, access).runAndCommit().answer();
+            return new Update(this, call, own, access).autoCommit(query).answer();
         }
     }
 
@@ -418,19 +423,7 @@ final class QueryExecutor {
         var _ = read(call, versions.from(), from);
         List<String> columns = read(call, versions.to(), to);
         call.log().ended(from.count() + to.count());
-        Comparison.Difference difference = ResultComparison.of(from, to, limit);
-        Comparison.Counts counts = difference.counts();
-        boolean truncated =
-                !ResultComparison.isPossible(from, to)
-                        || Math.max(counts.changed(), Math.max(counts.added(), counts.removed()))
-                                > limit;
-        return new Comparison(
-                columns,
-                from.count(),
-                to.count(),
-                difference,
-                truncated,
-                (clock.nanos() - begun) / 1e6);
+        return Comparison.of(columns, from, to, limit, (clock.nanos() - begun) / 1e6);
     }
 
     PreparedQuery.Summary execute(
@@ -454,7 +447,7 @@ final class QueryExecutor {
         }
     }
 
-    private QueryLimits limits(Call call) {
+    QueryLimits limits(Call call) {
         Duration left = call.deadline().left(clock);
         return new QueryLimits(
                 left.toMillis() < 1 ? Duration.ofMillis(1) : left,

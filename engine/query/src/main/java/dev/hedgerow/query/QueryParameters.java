@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.math.BigDecimal;
@@ -83,6 +84,9 @@ public final class QueryParameters {
         if (type.equals("$map") && value instanceof Map<?, ?> map) {
             return members(map);
         }
+        if (type.equals("$point") && value instanceof List<?> parts) {
+            return point(parts);
+        }
         String text = String.valueOf(value);
         if (text.length() > TEXT_MAX) {
             throw invalid(
@@ -103,7 +107,7 @@ public final class QueryParameters {
                         throw invalid(
                                 "'%s' is not the type of a parameter: expected $date, $localtime, $time,"
                                                 .formatted(type)
-                                        + " $localdatetime, $datetime, $duration, $decimal, $float or"
+                                        + " $localdatetime, $datetime, $duration, $decimal, $float, $point or"
                                         + " $map");
             };
         } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
@@ -111,6 +115,17 @@ public final class QueryParameters {
                     "The parameter {\"%s\": \"%s\"} is not valid: %s"
                             .formatted(type, text, e.getMessage()));
         }
+    }
+
+    /** The SRID, then the coordinates. */
+    private static PointValue point(List<?> parts) {
+        if (parts.size() < 3 || !parts.stream().allMatch(Number.class::isInstance)) {
+            throw invalid(
+                    "A $point is a list of its SRID and its coordinates, such as [4326, 10.7, 59.9].");
+        }
+        List<Double> numbers = parts.stream().map(each -> ((Number) each).doubleValue()).toList();
+        return PointValue.checked(
+                numbers.getFirst().intValue(), numbers.subList(1, numbers.size()));
     }
 
     /** A duration such as {@code P1Y2M3DT4H5.5S}: a period, and a time after the T. */

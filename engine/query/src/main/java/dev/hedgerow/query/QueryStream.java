@@ -39,6 +39,10 @@ public final class QueryStream {
             bytes += ValueSizes.of(row);
         }
 
+        List<List<@Nullable Object>> rows() {
+            return rows;
+        }
+
         long bytes() {
             return bytes;
         }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A statement that runs on the private version of a transaction, once or more often. */
@@ -23,6 +24,7 @@ final class Update {
     private final Call call;
     private final Workspace workspace;
     private final WriteAccess access;
+    private final BiFunction<Call, GraphVersion, PreparedQuery> planner;
     private WriteAccess.@Nullable Author author;
 
     /**
@@ -33,6 +35,19 @@ final class Update {
     record Result(QueryAnswer answer, PreparedQuery.Summary summary, long bytes) {}
 
     Update(QueryExecutor executor, Call call, Workspace workspace, WriteAccess access) {
+        this(executor, call, workspace, access, executor::prepare);
+    }
+
+    /**
+     * @param planner gives the query for the version of each execution
+     */
+    Update(
+            QueryExecutor executor,
+            Call call,
+            Workspace workspace,
+            WriteAccess access,
+            BiFunction<Call, GraphVersion, PreparedQuery> planner) {
+        this.planner = planner;
         this.executor = executor;
         this.call = call;
         this.workspace = workspace;
@@ -62,6 +77,13 @@ final class Update {
     /** Runs it as one statement of an explicit transaction. */
     Result run() {
         return workspace.run(() -> executor.admitted(call, this::execute), call.waitLimit());
+    }
+
+    /** Runs a statement that commits itself, once or in batches. */
+    Result autoCommit(PreparedQuery query) {
+        return query.isBatched()
+                ? new Batches(executor, call, workspace, access).run()
+                : runAndCommit();
     }
 
     /** Runs and commits it as a transaction of its own. */
@@ -104,7 +126,7 @@ final class Update {
         author = signer;
         GraphVersion version = workspace.snapshot(call.deadline(), admitted.account());
         QueryExecutor.requireCommit(version, call);
-        PreparedQuery query = executor.prepare(admitted, version);
+        PreparedQuery query = planner.apply(admitted, version);
         var rows = new ResultRows(call.request().limits(), true, admitted.account());
         Optional<WriteOutcome.Committed> earlier =
                 signer.idempotencyKey()
@@ -113,7 +135,7 @@ final class Update {
         if (earlier.isPresent()) {
             return new Draft.Replayed<>(
                     new Result(
-                            QueryAnswer.of(version, call.columns(query), rows, 0),
+                            QueryAnswer.of(version, call, query, rows, 0),
                             PreparedQuery.Summary.EMPTY,
                             0),
                     earlier.get());
@@ -125,11 +147,7 @@ final class Update {
                 executor.execute(admitted, query, version, writable.data(), rows);
         WritableVersion.Changes changes = writable.finish();
         var answer =
-                QueryAnswer.of(
-                        changes.version(),
-                        call.columns(query),
-                        rows,
-                        (clock.nanos() - begun) / 1e6);
+                QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);
         return new Draft.Executed<>(
                 new Result(answer, summary, rows.bytes()),
                 changes,

@@ -1,9 +1,13 @@
 package dev.hedgerow.files;
 
+import dev.hedgerow.files.text.CsvFields;
 import dev.hedgerow.files.text.CsvSource;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
+import java.util.Iterator;
+import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Format of CSV files: RFC 4180 in UTF-8 with a header line. A byte order mark, any line ending and
@@ -34,5 +38,15 @@ public final class Csv {
     /** Reads a stream, which the source closes; places name the mapping's file. */
     public static RowSource of(CsvLayout mapping, InputStream stream, OptionalLong bytesTotal) {
         return new CsvSource(mapping, new Input(stream, mapping.file().toString(), bytesTotal));
+    }
+
+    /**
+     * The fields of each record, without a header or a layout. A field that is empty and not quoted
+     * is null. The caller closes the stream.
+     *
+     * @return throws ROWS_INVALID for a record that is not CSV, and {@code UncheckedIOException}
+     */
+    public static Iterator<List<@Nullable String>> fields(InputStream stream, char separator) {
+        return new CsvFields(stream, separator);
     }
 }

@@ -48,6 +48,21 @@ public record Counts(Map<String, OfType> byType) {
         return byType.values().stream().mapToLong(OfType::total).sum();
     }
 
+    /** The counts of two commits together. */
+    public Counts plus(Counts other) {
+        var sums = new TreeMap<>(byType);
+        other.byType.forEach((type, more) ->
+                sums.merge(
+                        type,
+                        more,
+                        (a, b) ->
+                                new OfType(
+                                        a.inserted + b.inserted,
+                                        a.updated + b.updated,
+                                        a.deleted + b.deleted)));
+        return new Counts(sums);
+    }
+
     /** A mutable counter for {@link Counts}. */
     public static final class Tally {
         private final Map<String, OfType> byType = new TreeMap<>();

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows cells in the order of the columns, as JSON values
  * @param truncated whether the result has more than {@code maxRows} rows
  * @param written the changes of a query that changed the graph, as one commit
+ * @param warnings about labels, types and properties that the query reads and an open graph lacks
  */
 public record QueryResult(
         String graph,
@@ -24,7 +25,8 @@ public record QueryResult(
         List<List<@Nullable Object>> rows,
         boolean truncated,
         Optional<Written> written,
-        Statistics statistics) {
+        Statistics statistics,
+        Optional<List<String>> warnings) {
 
     /**
      * The first or the last line of a streamed result. The lines between them are rows.
@@ -46,9 +48,17 @@ public record QueryResult(
     @SchemaName("QueryHeader")
     public record Header(String graph, String at, String commit, List<Column> columns) {}
 
-    /** The last line of a streamed result. */
+    /**
+     * The last line of a streamed result.
+     *
+     * @param warnings about names that the query reads and an open graph lacks
+     */
     @SchemaName("QuerySummary")
-    public record Summary(boolean truncated, Optional<Written> written, Statistics statistics) {}
+    public record Summary(
+            boolean truncated,
+            Optional<Written> written,
+            Statistics statistics,
+            Optional<List<String>> warnings) {}
 
     /**
      * What a query changed, as one commit.

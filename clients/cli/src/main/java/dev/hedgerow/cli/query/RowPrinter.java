@@ -37,6 +37,10 @@ public final class RowPrinter {
         List<String> names =
                 rows.header().columns().stream().map(QueryResult.Column::name).toList();
         long count = format == ResultFormat.CSV ? csv(rows, names) : lines(rows, names);
+        rows.summary()
+                .flatMap(QueryResult.Summary::warnings)
+                .orElse(List.of())
+                .forEach(each -> terminal.err().println("warning: " + each));
         if (rows.summary().filter(QueryResult.Summary::truncated).isPresent()) {
             terminal.err().printf("hedgerow: there are more than these %,d rows%n", count);
         }

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.terminal;
 import dev.hedgerow.api.QueryResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints query results as tables. */
@@ -23,8 +24,17 @@ public final class ResultTable {
         return table;
     }
 
-    /** How many rows, at which commit, what changed, and how long the node took. */
+    /**
+     * The warnings, then how many rows, at which commit, what changed, and how long the node took.
+     */
     public static String summary(QueryResult queryResult) {
+        return queryResult.warnings().orElse(List.of()).stream()
+                        .map(each -> "warning: " + each + "\n")
+                        .collect(Collectors.joining())
+                + outcome(queryResult);
+    }
+
+    private static String outcome(QueryResult queryResult) {
         double ms = queryResult.statistics().totalMs();
         String duration = TextFormat.duration(Duration.ofNanos((long) (ms * 1e6)));
         String rows = TextFormat.plural(queryResult.rows().size(), "row");

@@ -18,6 +18,7 @@ import dev.hedgerow.cypher.semantic.QueryAnalyzer.BatchScope;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The queries into which one with {@code IN TRANSACTIONS} is split. Immutable. */
 public final class BatchedQuery {
     /** The parameter with the input of a stage. No query can name it. */
-    static final String ROWS = "\0rows";
+    private static final String ROWS = "\0rows";
 
     private static final Position AT = Position.START;
     private static final Variable ROW = new Variable(" row", AT);
@@ -40,6 +41,7 @@ public final class BatchedQuery {
     /**
      * One {@code IN TRANSACTIONS}. Its queries return one column, which is a list.
      *
+     * @param keepsRows whether later clauses need its rows
      * @param input runs the clauses since the stage before, and returns all variables
      * @param settings returns the rows of a batch, the concurrency and the seconds for retries
      * @param batch gets rows that end with their index, and returns that and the subquery's columns
@@ -47,6 +49,7 @@ public final class BatchedQuery {
     record Stage(
             Clause.InTransactions clause,
             int columns,
+            boolean keepsRows,
             PreparedQuery input,
             PreparedQuery settings,
             PreparedQuery batch) {}
@@ -61,7 +64,8 @@ public final class BatchedQuery {
             Function<List<Clause>, PreparedQuery> planner) {
         var found = new ArrayList<Stage>();
         List<Clause> pending = new ArrayList<>();
-        for (Clause clause : clauses) {
+        for (int at = 0; at < clauses.size(); at++) {
+            Clause clause = clauses.get(at);
             if (!(clause instanceof Clause.InTransactions batched)) {
                 pending.add(clause);
                 continue;
@@ -73,6 +77,7 @@ public final class BatchedQuery {
                     new Stage(
                             batched,
                             scope.columns().size(),
+                            at < clauses.size() - 1,
                             planner.apply(detached(pending, variables(scope.variables()))),
                             planner.apply(
                                     detached(
@@ -157,12 +162,21 @@ public final class BatchedQuery {
             Map<String, @Nullable Object> parameters,
             Budget budget,
             Clock clock) {
-        var run = new BatchRun(transactions, parameters, budget, clock);
         List<List<@Nullable Object>> rows = List.of();
+        Counters counters = Counters.NONE;
         for (Stage stage : stages) {
-            rows = run.stage(stage, rows);
+            var run = new StageRun(stage, transactions, parameters, budget, clock);
+            rows = run.run(rows);
+            counters = counters.plus(run.counters());
         }
-        Counters counters = run.counters();
-        return new Remainder(last, run.parameters(rows), counters);
+        return new Remainder(last, with(parameters, rows), counters);
+    }
+
+    /** The parameters of a query that begins with some rows. */
+    static Map<String, @Nullable Object> with(
+            Map<String, @Nullable Object> parameters, List<List<@Nullable Object>> rows) {
+        var all = new HashMap<>(parameters);
+        all.put(ROWS, rows);
+        return all;
     }
 }

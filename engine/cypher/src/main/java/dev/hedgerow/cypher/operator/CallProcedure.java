@@ -66,6 +66,9 @@ public record CallProcedure(
             @Override
             public void open() {
                 super.open();
+                if (rows instanceof CsvProcedure unfinished) {
+                    unfinished.close();
+                }
                 rows = List.<List<@Nullable Object>>of().iterator();
             }
 

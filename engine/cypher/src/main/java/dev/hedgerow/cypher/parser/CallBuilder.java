@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Clause.InTransactions.OnError;
 import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
@@ -72,7 +73,10 @@ final class CallBuilder {
 
     /** {@code linenumber()} or {@code file()}, which are null without {@code LOAD CSV}. */
     Expression csvFunction(String name, Position at) {
-        return loadsCsv ? csvVariable(name, at) : new Literal(null);
+        // a bare variable would give its hidden name to a column
+        return loadsCsv
+                ? new FunctionCall("coalesce", false, List.of(csvVariable(name, at)), at)
+                : new Literal(null);
     }
 
     private static Variable csvVariable(String function, Position at) {

@@ -8,7 +8,9 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.Properties;
+import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ public final class Call {
             List<@Nullable Object> arguments,
             Execution execution,
             Reservation memory) {
+        // a range costs no memory until a procedure copies it
+        arguments.replaceAll(each ->
+                each instanceof RangeList range ? ListValue.of(range, execution.budget()) : each);
         var call = new Call(procedure, arguments, execution, memory);
         arguments.forEach(execution.budget()::visit);
         procedure.body().run(call);
@@ -226,6 +231,7 @@ public final class Call {
     /** The entities of a cursor, within the deadline. */
     LongStream read(EntitySet.Cursor cursor) {
         var page = new long[64];
+        budget().batch(page.length);
         return IntStream.generate(() -> cursor.next(page))
                 .takeWhile(count -> count > 0)
                 .boxed()

@@ -43,6 +43,11 @@ public final class CsvProcedure implements Iterator<List<@Nullable Object>> {
                 });
     }
 
+    /** Closes the file before its end. */
+    public void close() {
+        records.close();
+    }
+
     private @Nullable List<@Nullable String> read() {
         line++;
         return records.next();

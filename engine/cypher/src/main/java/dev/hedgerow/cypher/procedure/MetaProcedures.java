@@ -1,14 +1,11 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.EntitySet;
-import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
-import dev.hedgerow.cypher.ast.Keywords;
-import dev.hedgerow.cypher.function.ApocTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * has.
  */
 final class MetaProcedures {
-    private static final String SAMPLE = "sample";
-    private static final String MAX_RELS = "maxRels";
+    static final String SAMPLE = "sample";
+    static final String MAX_RELS = "maxRels";
     private static final String OBSERVED =
             "propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN, propertyObservations: INTEGER, totalObservations: INTEGER";
     private static final String EXACT = " It is exact, whatever `sample` and `maxRels` allow.";
@@ -73,13 +69,13 @@ final class MetaProcedures {
                         "apoc.meta.nodeTypeProperties(config?: MAP) YIELD nodeType: STRING, nodeLabels: LIST, "
                                 + OBSERVED,
                         "The properties of each set of labels." + EXACT,
-                        MetaProcedures::nodeTypes),
+                        TypeProperties::nodeTypes),
                 Procedure.reading(
                         "apoc.meta.relTypeProperties(config?: MAP) YIELD relType: STRING, sourceNodeLabels: LIST, targetNodeLabels: LIST, "
                                 + OBSERVED,
                         "The properties of each relationship type between two sets of labels."
                                 + EXACT,
-                        MetaProcedures::relationshipTypes));
+                        TypeProperties::relationshipTypes));
     }
 
     /**
@@ -133,7 +129,7 @@ final class MetaProcedures {
     }
 
     /** What the rules say about a property. */
-    private record Declared(boolean unique, boolean indexed, boolean required) {
+    record Declared(boolean unique, boolean indexed, boolean required) {
         static Declared of(Call call, boolean isOfNodes, String label, String property) {
             List<SchemaRule> rules =
                     RuleProcedures.rules(call, isOfNodes, label)
@@ -428,88 +424,5 @@ final class MetaProcedures {
                         "relTypes",
                         patterns);
         call.emit(Stream.concat(stats.values().stream(), Stream.of(types, stats)).toArray());
-    }
-
-    private static void nodeTypes(Call call) {
-        var _ = call.options(0, SAMPLE, MAX_RELS);
-        PropertyCensus.ofNodes(call, MetaProcedures::storedType)
-                .forEach((labels, census) -> {
-                    if (!labels.isEmpty()) {
-                        observed(
-                                call,
-                                List.of(PropertyCensus.title(labels), labels),
-                                true,
-                                labels,
-                                census);
-                    }
-                });
-    }
-
-    private static void relationshipTypes(Call call) {
-        var _ = call.options(0, SAMPLE, MAX_RELS);
-        GraphData graph = call.graph();
-        PropertyCensus.ofRelationships(
-                        call,
-                        each ->
-                                List.of(
-                                        List.of(graph.type(each)),
-                                        PropertyCensus.sorted(graph.labels(graph.source(each))),
-                                        PropertyCensus.sorted(graph.labels(graph.target(each)))),
-                        MetaProcedures::storedType)
-                .forEach((key, census) ->
-                        observed(
-                                call,
-                                List.of(
-                                        PropertyCensus.title(key.getFirst()),
-                                        key.get(1),
-                                        key.get(2)),
-                                false,
-                                key.getFirst(),
-                                census));
-    }
-
-    private static void observed(
-            Call call,
-            List<Object> first,
-            boolean isOfNodes,
-            List<String> labels,
-            PropertyCensus census) {
-        if (census.properties().isEmpty()) {
-            call.emit(
-                    Stream.concat(
-                                    first.stream(),
-                                    Stream.of(null, null, false, 0L, census.entities()))
-                            .toArray());
-        }
-        census.properties()
-                .forEach((name, property) -> {
-                    boolean isRequired =
-                            labels.stream()
-                                    .anyMatch(label ->
-                                            Declared.of(call, isOfNodes, label, name).required());
-                    call.emit(
-                            Stream.concat(
-                                            first.stream(),
-                                            Stream.of(
-                                                    name,
-                                                    property.types(),
-                                                    isRequired,
-                                                    property.count(),
-                                                    census.entities()))
-                                    .toArray());
-                });
-    }
-
-    /** Such as {@code Long}, {@code LocalDateTime} or {@code StringArray}. */
-    private static String storedType(@Nullable Object value) {
-        return switch (value) {
-            case Long _ -> "Long";
-            case Double _ -> "Double";
-            case List<?> list -> storedType(list.isEmpty() ? "" : list.getFirst()) + "Array";
-            case null, default ->
-                    Stream.of(ApocTypes.name(value).split("_", -1))
-                            .map(word -> word.charAt(0) + Keywords.lower(word.substring(1)))
-                            .collect(Collectors.joining());
-        };
     }
 }

@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,11 @@ public final class Budget {
             @Override
             public void checkpoint() {
                 check();
+            }
+
+            @Override
+            public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
+                return account.offCpu(work);
             }
         };
     }

@@ -36,9 +36,21 @@ public final class Points {
             coordinates.add(coordinate(fields, third));
         }
 
-        var point = new PointValue(srid(fields, hasDegrees, coordinates.size()), coordinates);
-        if (!Objects.equals(SRIDS.get(point.crs()), point.srid())
-                || (hasDegrees && !point.isGeographic())) {
+        PointValue point = checked(srid(fields, hasDegrees, coordinates.size()), coordinates);
+        if (hasDegrees && !point.isGeographic()) {
+            throw invalid("Longitude and latitude need WGS 84.");
+        }
+        return point;
+    }
+
+    /** See {@link PointValue#checked}. */
+    public static PointValue checked(int srid, List<Double> given) {
+        var coordinates = new ArrayList<>(given);
+        var point = new PointValue(srid, coordinates);
+        if (!Objects.equals(SRIDS.get(point.crs()), srid)
+                || given.size() < 2
+                || given.size() > 3
+                || !given.stream().allMatch(Double::isFinite)) {
             throw invalid("Its coordinates do not fit its coordinate reference system.");
         }
         if (!point.isGeographic()) {
@@ -89,7 +101,7 @@ public final class Points {
 
     private static RuntimeException invalid(String reason) {
         return CypherError.INVALID_ARGUMENT_VALUE.of(
-                CypherError.Type.ARGUMENT, "The map is not a point. " + reason);
+                CypherError.Type.ARGUMENT, "This is not a point. " + reason);
     }
 
     /** {@code point.name}. */

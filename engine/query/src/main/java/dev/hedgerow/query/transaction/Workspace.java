@@ -107,6 +107,10 @@ public final class Workspace implements AutoCloseable {
         this.locks = shared.locks().open(this.branch);
     }
 
+    public boolean isSerializable() {
+        return isSerializable;
+    }
+
     public String branch() {
         return branch.name();
     }

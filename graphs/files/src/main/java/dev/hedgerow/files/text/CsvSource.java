@@ -12,6 +12,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Violation;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.CodingErrorAction;
@@ -34,25 +35,32 @@ public final class CsvSource implements RowSource {
     public CsvSource(CsvLayout mapping, Input input) {
         this.mapping = mapping;
         this.input = input;
+        BufferedReader text = decoded(input);
+        this.iterator = iterator(text, separator(text), records);
+    }
+
+    static BufferedReader decoded(InputStream bytes) {
         var decoder =
                 StandardCharsets.UTF_8
                         .newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .onUnmappableCharacter(CodingErrorAction.REPLACE)
                         .replaceWith(CsvRecords.BROKEN);
-        var text =
-                new BufferedReader(
-                        new InputStreamReader(new BomSkippingStream(input), decoder), HEADER_MAX);
-        this.iterator =
-                CsvReader.builder()
-                        .allowUnclosedQuote(false)
-                        .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-                        .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                        .skipEmptyLines(true)
-                        .maxBufferSize(Csv.MAX_RECORD_CHARACTERS)
-                        .fieldSeparator(separator(text))
-                        .build(records, text)
-                        .iterator();
+        return new BufferedReader(
+                new InputStreamReader(new BomSkippingStream(bytes), decoder), HEADER_MAX);
+    }
+
+    static CloseableIterator<CsvRecords.Fields> iterator(
+            BufferedReader text, char separator, CsvRecords records) {
+        return CsvReader.builder()
+                .allowUnclosedQuote(false)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .skipEmptyLines(true)
+                .maxBufferSize(Csv.MAX_RECORD_CHARACTERS)
+                .fieldSeparator(separator)
+                .build(records, text)
+                .iterator();
     }
 
     /**

@@ -22,6 +22,7 @@ final class Status {
                     named("ClientError.Transaction.ForbiddenDueToTransactionType"),
                     named("ClientError.Database.ExistingDatabaseFound"),
                     named("ClientError.Procedure.ProcedureNotFound"),
+                    named("ClientError.Statement.ExternalResourceFailed"),
                     named("ClientError.Schema.EquivalentSchemaRuleAlreadyExists"),
                     named("ClientError.Schema.IndexAlreadyExists"),
                     named("ClientError.Schema.ConstraintAlreadyExists"),

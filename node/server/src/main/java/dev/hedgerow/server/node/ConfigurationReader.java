@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.server.csv.AllowedHosts;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
 import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.DynamoDb;
@@ -170,7 +171,9 @@ public final class ConfigurationReader {
         var queries =
                 new NodeConfiguration.QuerySettings(
                         number(NodeOption.QUERY_MEMORY, 1, 90),
-                        Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)));
+                        Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)),
+                        csvFolders(data),
+                        csvHosts());
         Optional<Duration> retention =
                 given(NodeOption.RETENTION_DAYS)
                         .map(_ ->
@@ -268,16 +271,52 @@ public final class ConfigurationReader {
                                 new CertificateFiles(
                                         path(NodeOption.TLS_CERTIFICATE), path(NodeOption.TLS_KEY)))
                         : Optional.empty();
-        List<String> names =
-                isSet(NodeOption.TLS_NAMES)
-                        ? Arrays.stream(value(NodeOption.TLS_NAMES).text().split(",", -1))
-                                .map(String::strip)
-                                .filter(name -> !name.isEmpty())
-                                .toList()
-                        : List.of();
         return isOn || hasCertificate
-                ? Optional.of(new TlsOptions(files, names))
+                ? Optional.of(new TlsOptions(files, list(NodeOption.TLS_NAMES)))
                 : Optional.empty();
+    }
+
+    private List<String> list(NodeOption nodeOption) {
+        return isSet(nodeOption)
+                ? Arrays.stream(value(nodeOption).text().split(",", -1))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .toList()
+                : List.of();
+    }
+
+    /** The data directory has the administrator's token, and the graphs of all tenants. */
+    private List<Path> csvFolders(Path data) {
+        String place = value(NodeOption.CSV_FOLDERS).place();
+        List<Path> folders =
+                list(NodeOption.CSV_FOLDERS).stream()
+                        .map(each -> path(new Value(each, place)))
+                        .toList();
+        for (Path folder : folders) {
+            if (!Files.isDirectory(folder)) {
+                violations.add(new Violation(place, "%s is not a directory".formatted(folder)));
+            } else if (LocalPaths.real(data).startsWith(LocalPaths.real(folder))
+                    || LocalPaths.real(folder).startsWith(LocalPaths.real(data))) {
+                violations.add(
+                        new Violation(
+                                place,
+                                "%s overlaps the data directory".formatted(folder),
+                                "use a directory that has only files to load"));
+            }
+        }
+        return folders;
+    }
+
+    private List<String> csvHosts() {
+        List<String> hosts = list(NodeOption.CSV_HOSTS);
+        try {
+            var _ = new AllowedHosts(hosts);
+        } catch (IllegalArgumentException e) {
+            violations.add(
+                    new Violation(
+                            value(NodeOption.CSV_HOSTS).place(), String.valueOf(e.getMessage())));
+        }
+        return hosts;
     }
 
     private Optional<String> given(NodeOption nodeOption) {
@@ -353,7 +392,10 @@ public final class ConfigurationReader {
     }
 
     private Path path(NodeOption nodeOption) {
-        Value value = value(nodeOption);
+        return path(value(nodeOption));
+    }
+
+    private Path path(Value value) {
         try {
             return LocalPaths.requireLocal(Path.of(value.text())).toAbsolutePath().normalize();
         } catch (HedgerowException e) {

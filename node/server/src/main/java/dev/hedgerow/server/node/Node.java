@@ -24,6 +24,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.server.csv.CsvFiles;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
@@ -172,7 +173,9 @@ public final class Node implements AutoCloseable {
                 Optional.of(files.resolve("snapshots")),
                 heap / WORKING_SHARE,
                 Runtime.getRuntime().availableProcessors(),
-                configuration.queries().slow());
+                configuration.queries().slow(),
+                new CsvFiles(
+                        configuration.queries().csvFolders(), configuration.queries().csvHosts()));
     }
 
     private List<OperationType<?>> operationTypes(Queries queries) {

@@ -66,8 +66,16 @@ public record NodeConfiguration(
      *
      * @param memory percent of the heap for graphs in memory, 1 to 90
      * @param slow queries that take longer are logged
+     * @param csvFolders in which {@code LOAD CSV} may read
+     * @param csvHosts from which it may download
      */
-    public record QuerySettings(int memory, Duration slow) {}
+    public record QuerySettings(
+            int memory, Duration slow, List<Path> csvFolders, List<String> csvHosts) {
+        public QuerySettings {
+            csvFolders = List.copyOf(csvFolders);
+            csvHosts = List.copyOf(csvHosts);
+        }
+    }
 
     /**
      * Settings of the store.

@@ -79,6 +79,17 @@ public enum NodeOption {
             "1000",
             "0 to 3600000",
             "The node logs queries that take at least so many milliseconds, without the values of their parameters."),
+    CSV_FOLDERS(
+            "csv-folders",
+            "none",
+            "directories, with commas",
+            "The directories in which `LOAD CSV` can read files, for every token that can query a graph. None may contain `data`, or be inside of it."),
+    CSV_HOSTS(
+            "csv-hosts",
+            "none",
+            "HOST or HOST:PORT, with commas",
+            "The hosts from which `LOAD CSV` can download, for every token that can query a graph. A name with a private or loopback "
+                    + "address needs that address in the list too."),
     RETENTION_DAYS(
             "retention-days",
             "7",

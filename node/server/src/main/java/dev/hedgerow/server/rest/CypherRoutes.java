@@ -154,7 +154,9 @@ final class CypherRoutes {
                                 }
                                 lines.flush();
                             });
-            lines.line(QueryLine.of(QueryViews.summary(summary, milliseconds(begun))));
+            lines.line(
+                    QueryLine.of(
+                            QueryViews.summary(result.stream(), summary, milliseconds(begun))));
         });
     }
 

@@ -505,11 +505,11 @@ paths:
         and the default of `timeoutMs` is its maximum. After an error the last line is `{"problem": {…}}`.
 
         A node is `{"type", "key", "id", "properties"}`, an edge `{"type", "from", "to", "properties"}` with the keys of
-        the nodes at its ends, a path `{"nodes": […], "edges": […]}`.
+        the nodes at its ends, a path `{"nodes": […], "edges": […]}`. A point is a list of its SRID and coordinates.
 
         With `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps
         and nodes: `{"$date": "2026-01-31"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`,
-        `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$node`, `$edge` and `$path`. A map
+        `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map
         whose only name begins with `$` is inside `{"$map": …}`. Parameters have the same form, without bytes, nodes,
         edges and paths.
       parameters:

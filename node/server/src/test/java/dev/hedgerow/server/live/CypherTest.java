@@ -89,6 +89,7 @@ class CypherTest {
         values.put("d", Map.of("$time", "12:00+01:00"));
         values.put("e", Map.of("$localtime", "12:00"));
         values.put("f", Map.of("$duration", "P1Y2M3DT-4H-0.5S"));
+        values.put("p", Map.of("$point", List.of(4326, 10.5, 60.0)));
         values.put("g", Map.of("$decimal", "19.90"));
         values.put("h", Map.of("$float", "NaN"));
         values.put("i", Map.of("$map", Map.of("$date", "no date")));
@@ -329,5 +330,17 @@ class CypherTest {
         var answer = server.post("/v1/graphs/g/release", change, headers);
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
         return answer.json();
+    }
+
+    @Test
+    void unknownNameOfAnOpenGraphIsAWarning() {
+        server.post("/v1/graphs", Map.of("name", "open", "schema", "open"));
+        var written = server.post("/v1/graphs/open/query", Map.of("cypher", "CREATE (:Person)"));
+        var read =
+                server.post("/v1/graphs/open/query", Map.of("cypher", "MATCH (n:Persn) RETURN 1"));
+
+        assertThat(written.json().has("warnings")).as(written.body()).isFalse();
+        assertThat(read.json().at("/warnings/0").asString())
+                .isEqualTo("1:10: The label 'Persn' does not exist; did you mean `Person`?");
     }
 }

@@ -135,7 +135,8 @@ final class LiveServer implements AutoCloseable {
                         new NodeConfiguration.ListenAddress(
                                 "127.0.0.1", 0, Optional.empty(), mode.tls()),
                         2,
-                        new NodeConfiguration.QuerySettings(30, Duration.ofSeconds(1)),
+                        new NodeConfiguration.QuerySettings(
+                                30, Duration.ofSeconds(1), List.of(), List.of()),
                         new NodeConfiguration.StoreSettings(
                                 Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                         quotas,

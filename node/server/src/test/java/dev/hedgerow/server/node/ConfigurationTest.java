@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.harness.GeneratedFile;
@@ -116,5 +117,18 @@ class ConfigurationTest {
                 .anySatisfy(message -> assertThat(message).contains("jsn", "did you mean `json`?"))
                 .anySatisfy(message ->
                         assertThat(message).contains("--zzz", "settings are data, bind"));
+    }
+
+    @Test
+    void csvFolderCannotOverlapTheData() throws IOException {
+        String data = folder.resolve("data").toString();
+        Path files = Files.createDirectory(folder.resolve("files"));
+
+        assertThat(read("--data", data, "--csv-folders", files.toString()).queries().csvFolders())
+                .containsExactly(files);
+        assertThatThrownBy(() -> read("--data", data, "--csv-folders", files + "," + folder))
+                .hasMessageContaining("overlaps");
+        assertThatThrownBy(() -> read("--csv-hosts", "https://example.com"))
+                .hasMessageContaining("HOST:PORT");
     }
 }

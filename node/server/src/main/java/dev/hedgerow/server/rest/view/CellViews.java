@@ -5,6 +5,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.VectorValue;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,7 @@ public final class CellViews {
                     case LocalDateTime _ -> "$localdatetime";
                     case ZonedDateTime _ -> "$datetime";
                     case DurationValue _ -> "$duration";
+                    case PointValue _ -> "$point";
                     case BigDecimal _ -> "$decimal";
                     case Double number when !Double.isFinite(number) -> "$float";
                     case Map<?, ?> map when QueryParameters.isTagged(map) -> "$map";
@@ -91,6 +94,9 @@ public final class CellViews {
             case ZonedDateTime time when time.getOffset().equals(ZoneOffset.UTC) ->
                     time.toInstant().toString();
             case Temporal _, DurationValue _ -> cell.toString();
+            case PointValue point ->
+                    Stream.<Object>concat(Stream.of(point.srid()), point.coordinates().stream())
+                            .toList();
             case VectorValue vector -> {
                 var elements = new ArrayList<@Nullable Object>(vector.dimensions());
                 for (int i = 0; i < vector.dimensions(); i++) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest.view;
 
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.QueryAnswer;
@@ -76,7 +77,8 @@ public final class QueryViews {
                 rows,
                 answer.truncated(),
                 written(answer),
-                statistics(answer, totalMs));
+                statistics(answer, totalMs),
+                warnings(answer.warnings()));
     }
 
     public static QueryResult.Header header(CypherUseCases.QueryResponse response) {
@@ -128,15 +130,32 @@ public final class QueryViews {
 
     public static QueryResult.Summary summary(QueryAnswer answer, double totalMs) {
         return new QueryResult.Summary(
-                answer.truncated(), written(answer), statistics(answer, totalMs));
+                answer.truncated(),
+                written(answer),
+                statistics(answer, totalMs),
+                warnings(answer.warnings()));
     }
 
-    public static QueryResult.Summary summary(QueryStream.Summary summary, double totalMs) {
+    public static QueryResult.Summary summary(
+            QueryStream stream, QueryStream.Summary summary, double totalMs) {
         return new QueryResult.Summary(
                 summary.truncated(),
                 Optional.empty(),
                 new QueryResult.Statistics(
-                        summary.rows(), rounded(summary.milliseconds()), rounded(totalMs)));
+                        summary.rows(), rounded(summary.milliseconds()), rounded(totalMs)),
+                warnings(stream.warnings()));
+    }
+
+    private static Optional<List<String>> warnings(List<PreparedQuery.Warning> warnings) {
+        return warnings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        warnings.stream()
+                                .map(each ->
+                                        "%d:%d: %s"
+                                                .formatted(
+                                                        each.line(), each.column(), each.message()))
+                                .toList());
     }
 
     private static Optional<QueryResult.Written> written(QueryAnswer answer) {

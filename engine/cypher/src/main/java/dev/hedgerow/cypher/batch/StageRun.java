@@ -1,13 +1,14 @@
 package dev.hedgerow.cypher.batch;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.PreparedQuery.Transactions;
+import dev.hedgerow.cypher.PreparedQuery.Transactions.Outcome;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ast.Clause.InTransactions.OnError;
 import dev.hedgerow.cypher.batch.BatchedQuery.Stage;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -15,7 +16,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,49 +24,53 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a {@link BatchedQuery}. Batches run one after the other, which any concurrency allows.
+ * One run of one {@code IN TRANSACTIONS}. Its input is streamed from a snapshot, so it never sees a
+ * batch's changes, and memory grows only with the rows that later clauses need. Batches run one
+ * after the other, which any concurrency allows.
  */
-final class BatchRun {
+final class StageRun {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
     private static final long RETRY_SECONDS_MAX = 86_400;
     private static final Set<Failure> TRANSIENT =
             Set.of(Failure.TRANSACTION_CONFLICT, Failure.LOCKED);
 
+    private final Stage stage;
     private final Transactions transactions;
     private final Map<String, @Nullable Object> parameters;
     private final Budget budget;
     private final Clock clock;
+    private final Reservation batchMemory;
+
+    /** Each row ends with its index. */
+    private final List<List<@Nullable Object>> batch = new ArrayList<>();
+
+    private final List<List<@Nullable Object>> output = new ArrayList<>();
     private Counters counters = Counters.NONE;
     private long committed;
+    private boolean isBroken;
 
-    /** The rows of a transaction that has committed. */
-    private record Result(List<List<@Nullable Object>> rows, String id) {}
-
-    BatchRun(
+    StageRun(
+            Stage stage,
             Transactions transactions,
             Map<String, @Nullable Object> parameters,
             Budget budget,
             Clock clock) {
+        this.stage = stage;
         this.transactions = transactions;
         this.parameters = parameters;
         this.budget = budget;
         this.clock = clock;
+        this.batchMemory = new Reservation(budget);
     }
 
     Counters counters() {
         return counters;
     }
 
-    /** The parameters of a query that begins with some rows. */
-    Map<String, @Nullable Object> parameters(List<List<@Nullable Object>> rows) {
-        var all = new HashMap<>(parameters);
-        all.put(BatchedQuery.ROWS, rows);
-        return all;
-    }
-
     /** The rows after the subquery, from those after the subquery before. */
-    List<List<@Nullable Object>> stage(Stage stage, List<List<@Nullable Object>> before) {
-        List<@Nullable Object> settings = run(stage.settings(), List.of()).rows().getFirst();
+    List<List<@Nullable Object>> run(List<List<@Nullable Object>> before) {
+        var settings = new ArrayList<@Nullable Object>();
+        transactions.read(stage.settings(), parameters, row -> settings.addAll(values(row)));
         if (!(settings.get(0) instanceof Long size
                 && size > 0
                 && settings.get(1) instanceof Long concurrency
@@ -80,39 +84,43 @@ final class BatchRun {
         Duration retries =
                 Duration.ofMillis(
                         (long) (1_000 * Math.min(seconds.doubleValue(), RETRY_SECONDS_MAX)));
-        List<List<@Nullable Object>> input = run(stage.input(), before).rows();
-        input.forEach(row -> budget.reserve(ValueSizes.of(row)));
-        var output = new ArrayList<List<@Nullable Object>>();
-        boolean isBroken = false;
-        for (int from = 0, count; from < input.size(); from += count) {
-            count = (int) Math.min(size, input.size() - from);
-            List<List<@Nullable Object>> batch = input.subList(from, from + count);
-            if (isBroken) {
-                addFailed(stage, batch, status(false, null, null), output);
-            } else {
-                isBroken =
-                        !commit(stage, batch, retries, output)
-                                && stage.clause().onError() == OnError.BREAK;
-            }
+        transactions.read(
+                stage.input(),
+                BatchedQuery.with(parameters, before),
+                row -> {
+                    List<@Nullable Object> values = values(row);
+                    batchMemory.reserve(ValueSizes.of(row));
+                    values.add((long) batch.size());
+                    batch.add(values);
+                    if (batch.size() == size) {
+                        finishBatch(retries);
+                    }
+                    return !isBroken || stage.keepsRows();
+                });
+        if (!batch.isEmpty()) {
+            finishBatch(retries);
         }
         return output;
     }
 
-    /** Returns whether the batch has committed. */
-    private boolean commit(
-            Stage stage,
-            List<List<@Nullable Object>> batch,
-            Duration retries,
-            List<List<@Nullable Object>> output) {
-        var numbered = new ArrayList<List<@Nullable Object>>();
-        for (List<@Nullable Object> row : batch) {
-            var copy = new ArrayList<>(row);
-            copy.add((long) numbered.size());
-            numbered.add(copy);
+    private static List<@Nullable Object> values(List<@Nullable Object> row) {
+        return new ArrayList<@Nullable Object>((List<?>) Objects.requireNonNull(row.getFirst()));
+    }
+
+    private void finishBatch(Duration retries) {
+        if (isBroken) {
+            keepFailed(status(false, null, null));
+        } else {
+            commit(retries);
         }
-        Result result;
+        batch.clear();
+        batchMemory.clear();
+    }
+
+    private void commit(Duration retries) {
+        Outcome outcome;
         try {
-            result = retried(stage.batch(), numbered, clock.deadline(retries));
+            outcome = retried(clock.deadline(retries));
         } catch (HedgerowException e) {
             // a deadline, a lost right or an unknown outcome is not the fault of these rows
             boolean isOfBatch =
@@ -124,22 +132,27 @@ final class BatchRun {
                         e.context(),
                         e.violations());
             }
-            addFailed(stage, batch, status(true, null, e.getMessage()), output);
-            return false;
+            isBroken = stage.clause().onError() == OnError.BREAK;
+            keepFailed(status(true, null, e.getMessage()));
+            return;
         }
         committed++;
-        Map<String, @Nullable Object> status = status(true, result.id(), null);
-        for (List<@Nullable Object> row : result.rows()) {
-            int index = ((Long) Objects.requireNonNull(row.getFirst())).intValue();
-            output.add(extended(stage, batch.get(index), row.subList(1, row.size()), status));
+        counters = counters.plus(outcome.counters());
+        Map<String, @Nullable Object> status = status(true, outcome.id(), null);
+        for (List<@Nullable Object> row : outcome.rows()) {
+            List<@Nullable Object> columns = values(row);
+            keep(
+                    batch.get(((Long) Objects.requireNonNull(columns.removeFirst())).intValue()),
+                    columns,
+                    status);
         }
-        return true;
     }
 
-    private Result retried(PreparedQuery query, List<List<@Nullable Object>> rows, Deadline end) {
+    private Outcome retried(Deadline end) {
         while (true) {
+            budget.check();
             try {
-                return run(query, rows);
+                return transactions.commit(stage.batch(), BatchedQuery.with(parameters, batch));
             } catch (HedgerowException e) {
                 if (!TRANSIENT.contains(e.failure()) || end.passed(clock)) {
                     throw e;
@@ -149,42 +162,25 @@ final class BatchRun {
         }
     }
 
-    private Result run(PreparedQuery query, List<List<@Nullable Object>> input) {
-        budget.check();
-        Transactions.Outcome outcome = transactions.run(query, parameters(input));
-        counters = counters.plus(outcome.counters());
-        var rows = new ArrayList<List<@Nullable Object>>();
-        for (List<@Nullable Object> row : outcome.rows()) {
-            rows.add(
-                    new ArrayList<@Nullable Object>(
-                            (List<?>) Objects.requireNonNull(row.getFirst())));
-        }
-        return new Result(rows, outcome.id());
+    private void keepFailed(Map<String, @Nullable Object> status) {
+        batch.forEach(row -> keep(row, Collections.nCopies(stage.columns(), null), status));
     }
 
-    private void addFailed(
-            Stage stage,
-            List<List<@Nullable Object>> batch,
-            Map<String, @Nullable Object> status,
-            List<List<@Nullable Object>> output) {
-        batch.forEach(row ->
-                output.add(
-                        extended(stage, row, Collections.nCopies(stage.columns(), null), status)));
-    }
-
-    private List<@Nullable Object> extended(
-            Stage stage,
-            List<@Nullable Object> row,
+    private void keep(
+            List<@Nullable Object> numbered,
             List<@Nullable Object> columns,
             Map<String, @Nullable Object> status) {
-        var all = new ArrayList<>(row);
-        all.addAll(columns);
-        if (stage.clause().status() != null) {
-            all.add(status);
+        if (!stage.keepsRows()) {
+            return;
         }
-        budget.step(all.size());
-        budget.reserve(ValueSizes.of(columns) + 8L * all.size());
-        return all;
+        var row = new ArrayList<>(numbered.subList(0, numbered.size() - 1));
+        row.addAll(columns);
+        if (stage.clause().status() != null) {
+            row.add(status);
+        }
+        budget.step(row.size());
+        budget.reserve(ValueSizes.of(row));
+        output.add(row);
     }
 
     /**

@@ -1,0 +1,219 @@
+package dev.hedgerow.query;
+
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.RowSink;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryExecutor.Call;
+import dev.hedgerow.query.transaction.Workspace;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query with {@code CALL { … } IN TRANSACTIONS}: an {@link Update} for each batch, and one for
+ * the clauses after the last. It holds a query slot only while one of its parts runs.
+ */
+final class Batches implements PreparedQuery.Transactions {
+    private final QueryExecutor executor;
+    private final Call call;
+    private final Workspace workspace;
+    private final WriteAccess access;
+    private final QueryExecutor.Plan plan;
+    private Optional<Committed> committed = Optional.empty();
+
+    /**
+     * @param workspace for the clauses after the last batch; the batches get its isolation
+     */
+    Batches(QueryExecutor executor, Call call, Workspace workspace, WriteAccess access) {
+        this.executor = executor;
+        this.call = call;
+        this.workspace = workspace;
+        this.access = access;
+        var _ = access.allow(workspace.branch());
+        this.plan =
+                executor.admitted(
+                        call,
+                        each -> {
+                            GraphVersion head = executor.version(each, call.at());
+                            return new QueryExecutor.Plan(head, executor.prepare(each, head));
+                        });
+    }
+
+    /** The result has the last commit, with the counts of all. */
+    Update.Result run() {
+        Clock clock = executor.environment().clock();
+        long begun = clock.nanos();
+        return executor.transactions()
+                .scheduler()
+                .runWithoutSlot(
+                        call.request().owner(),
+                        account -> {
+                            PreparedQuery.Remainder rest =
+                                    plan.query()
+                                            .runBatches(
+                                                    this,
+                                                    call.request().parameters(),
+                                                    executor.limits(
+                                                            call.with(call.log(), account)));
+                            Update.Result last =
+                                    commit(
+                                            rest.query(),
+                                            part(rest.parameters(), call.request().limits()),
+                                            workspace);
+                            QueryAnswer answer = last.answer();
+                            PreparedQuery.Summary own = last.summary();
+                            return new Update.Result(
+                                    new QueryAnswer(
+                                            answer.version(),
+                                            answer.columns(),
+                                            answer.rows(),
+                                            answer.truncated(),
+                                            committed,
+                                            (clock.nanos() - begun) / 1e6,
+                                            Optional.empty(),
+                                            plan.query()
+                                                    .warnings(
+                                                            answer.version().data().vocabulary())),
+                                    new PreparedQuery.Summary(
+                                            own.peakBytes(),
+                                            rest.counters().plus(own.counters()),
+                                            own.plan(),
+                                            own.writes()),
+                                    last.bytes());
+                        });
+    }
+
+    @Override
+    public void read(PreparedQuery query, Map<String, @Nullable Object> parameters, RowSink sink) {
+        var _ =
+                executor.admitted(
+                        part(parameters, unlimited()),
+                        admitted -> {
+                            GraphVersion head = executor.version(admitted, call.at());
+                            requireSchema(head);
+                            var isWanted = new AtomicBoolean(true);
+                            var rows =
+                                    new StreamedRows(
+                                            admitted.account(),
+                                            Long.MAX_VALUE,
+                                            page ->
+                                                    page.rows()
+                                                            .forEach(row ->
+                                                                    isWanted.set(
+                                                                            isWanted.get()
+                                                                                    && sink.accept(
+                                                                                            row))));
+                            PreparedQuery.Summary summary =
+                                    executor.execute(
+                                            admitted,
+                                            query,
+                                            head,
+                                            head.data(),
+                                            row -> rows.accept(row) && isWanted.get());
+                            rows.send();
+                            return summary;
+                        });
+    }
+
+    @Override
+    public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
+        try (Workspace own =
+                executor.workspace(
+                        call.graph(),
+                        workspace.branch(),
+                        workspace.isSerializable(),
+                        call.request().owner())) {
+            Update.Result result = commit(query, part(parameters, unlimited()), own);
+            return new Outcome(
+                    result.answer().rows(),
+                    result.summary().counters(),
+                    result.answer().commit().toString());
+        }
+    }
+
+    private Update.Result commit(PreparedQuery query, Call part, Workspace own) {
+        Update.Result result =
+                new Update(
+                                executor,
+                                part,
+                                own,
+                                this::author,
+                                (_, version) -> {
+                                    requireSchema(version);
+                                    return query;
+                                })
+                        .runAndCommit();
+        result.answer().committed().ifPresent(this::add);
+        return result;
+    }
+
+    /**
+     * A client's idempotency key belongs to the first commit, so that a second request fails there.
+     */
+    private WriteAccess.Author author(String branch) {
+        WriteAccess.Author author = access.allow(branch);
+        return call.isOfSession() || committed.isEmpty()
+                ? author
+                : new WriteAccess.Author(author.actor(), author.message(), Optional.empty());
+    }
+
+    private void add(Committed next) {
+        if (next.replayed() && !call.isOfSession()) {
+            throw HedgerowException.of(
+                    Failure.TOKEN_REUSED,
+                    "An earlier request with this idempotency key has committed at least one batch. The log of the branch shows how far it got.");
+        }
+        committed =
+                Optional.of(
+                        new Committed(
+                                next.commit(),
+                                committed
+                                        .map(Committed::counts)
+                                        .orElse(Counts.NONE)
+                                        .plus(next.counts()),
+                                false));
+    }
+
+    /** The plans of a typed graph rely on its schema. */
+    private void requireSchema(GraphVersion version) {
+        if (version.schema().version() != plan.version().schema().version()
+                && version.data().vocabulary().isClosed()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The schema has changed between two batches. Run the query for the remaining rows.");
+        }
+    }
+
+    /** The token's memory limits the rows that pass between the parts. */
+    private QueryRequest.Limits unlimited() {
+        return new QueryRequest.Limits(
+                call.request().limits().timeout(), Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    private Call part(Map<String, @Nullable Object> parameters, QueryRequest.Limits limits) {
+        QueryRequest whole = call.request();
+        var request =
+                new QueryRequest(
+                        whole.cypher(),
+                        parameters,
+                        whole.minCommit(),
+                        limits,
+                        whole.merged(),
+                        whole.id(),
+                        whole.owner());
+        return new Call(
+                call.graph(),
+                call.at(),
+                request,
+                call.control(),
+                call.log(),
+                call.account(),
+                call.isOfSession());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.hedgerow.files.text;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of each record of a CSV file; see {@link Csv#fields}. */
+public final class CsvFields implements Iterator<List<@Nullable String>> {
+    private final CsvRecords records = new CsvRecords();
+    private final Iterator<CsvRecords.Fields> iterator;
+
+    public CsvFields(InputStream bytes, char separator) {
+        this.iterator = CsvSource.iterator(CsvSource.decoded(bytes), separator, records);
+    }
+
+    @Override
+    public boolean hasNext() {
+        try {
+            return iterator.hasNext();
+        } catch (CsvParseException e) {
+            if (e.getCause() instanceof HedgerowException ofStream) {
+                throw ofStream;
+            }
+            throw invalid(CsvErrors.broken(location(), e));
+        }
+    }
+
+    @Override
+    public List<@Nullable String> next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        CsvRecords.Fields record = iterator.next();
+        var fields = new ArrayList<@Nullable String>();
+        for (String text : record.texts()) {
+            if (text.contains(CsvRecords.BROKEN)) {
+                throw invalid(CsvErrors.notUtf8(location(), String.valueOf(fields.size() + 1)));
+            }
+            fields.add(text.isEmpty() && !record.quoted().get(fields.size()) ? null : text);
+        }
+        return fields;
+    }
+
+    private SourceLocation location() {
+        return new SourceLocation("CSV", records.line());
+    }
+
+    private static HedgerowException invalid(Row.BadRow row) {
+        return HedgerowException.of(Failure.ROWS_INVALID, row.violation().toString());
+    }
+}

@@ -1,0 +1,103 @@
+package dev.hedgerow.server.csv;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.List;
+
+/**
+ * The hosts of the setting {@code csv-hosts}. An entry without a port allows the default port of
+ * each scheme. A name whose address is not a public one is allowed only if that address is an entry
+ * too.
+ */
+public final class AllowedHosts {
+    private final List<URI> entries;
+
+    /**
+     * @throws IllegalArgumentException for an entry that is not {@code HOST} or {@code HOST:PORT}
+     */
+    public AllowedHosts(List<String> entries) {
+        this.entries = entries.stream().map(AllowedHosts::entry).toList();
+    }
+
+    private static URI entry(String text) {
+        try {
+            var entry = new URI("//" + text);
+            if (entry.getHost() != null
+                    && entry.getUserInfo() == null
+                    && text.equals(entry.getRawAuthority())) {
+                return entry;
+            }
+        } catch (URISyntaxException _) {
+            // reported below
+        }
+        throw new IllegalArgumentException("'%s' is not HOST or HOST:PORT".formatted(text));
+    }
+
+    /**
+     * The address to connect to. It blocks while the name is resolved.
+     *
+     * @throws HedgerowException FORBIDDEN
+     */
+    InetSocketAddress resolve(URI url) throws UnknownHostException {
+        int standard = url.getScheme().equals("https") ? 443 : 80;
+        int port = url.getPort() < 0 ? standard : url.getPort();
+        if (entries.stream()
+                .noneMatch(each ->
+                        each.getHost().equalsIgnoreCase(url.getHost())
+                                && port == (each.getPort() < 0 ? standard : each.getPort()))) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "LOAD CSV cannot read from %.255s:%d. The node's operator can allow hosts with the setting csv-hosts."
+                            .formatted(url.getHost(), port));
+        }
+        for (InetAddress address : InetAddress.getAllByName(url.getHost())) {
+            if (isPublic(address)
+                    || entries.stream().anyMatch(each -> isLiteralOf(each.getHost(), address))) {
+                return new InetSocketAddress(address, port);
+            }
+        }
+        throw HedgerowException.of(
+                Failure.FORBIDDEN,
+                "LOAD CSV cannot read from %s, because its address is not public. The node's operator can add that address to the setting csv-hosts."
+                        .formatted(url.getHost()));
+    }
+
+    private static boolean isLiteralOf(String host, InetAddress address) {
+        try {
+            return InetAddress.ofLiteral(host).equals(address);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /**
+     * By the special-purpose registries of RFC 6890. Of IPv6, only global unicast that embeds no
+     * IPv4 address is public.
+     */
+    static boolean isPublic(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        int first = bytes[0] & 0xFF;
+        int second = bytes[1] & 0xFF;
+        if (bytes.length > 4) {
+            boolean isTunnel =
+                    first == 0x20
+                            && (second == 2 || (second == 1 && bytes[2] == 0 && bytes[3] == 0));
+            return first >>> 5 == 1 && !isTunnel;
+        }
+        boolean isReserved =
+                first == 0
+                        || first >= 224
+                        || (first == 100 && second >>> 6 == 1)
+                        || (first == 198 && second >>> 1 == 9)
+                        || (first == 192 && second == 0 && bytes[2] == 0);
+        return !(isReserved
+                || address.isLoopbackAddress()
+                || address.isLinkLocalAddress()
+                || address.isSiteLocalAddress());
+    }
+}

@@ -1,0 +1,206 @@
+package dev.hedgerow.server.csv;
+
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the URLs of {@code LOAD CSV}. Thread-safe. */
+public final class CsvFiles implements Cypher.CsvSource {
+    /** Files that the queries of a node can have open together. */
+    static final int OPEN_MAX = 128;
+
+    static final int URL_MAX = 8_192;
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /** The memory for each byte of a record: the parser's buffer, which doubles, and the fields. */
+    private static final int RECORD_FACTOR = 6;
+
+    private final List<Path> folders;
+    private final AllowedHosts hosts;
+    private final AtomicInteger open = new AtomicInteger();
+
+    /**
+     * @param hosts see {@link AllowedHosts}
+     */
+    public CsvFiles(List<Path> folders, List<String> hosts) {
+        this.folders = List.copyOf(folders);
+        this.hosts = new AllowedHosts(hosts);
+    }
+
+    @Override
+    public Records open(String url, char delimiter, ResourceAccount account) {
+        URI uri = parse(url);
+        var file = new OpenFile(uri, account);
+        try {
+            file.begin(delimiter);
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw failed(uri, e);
+        } catch (RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private static URI parse(String url) {
+        try {
+            if (url.length() <= URL_MAX) {
+                var uri = new URI(url.replace(" ", "%20"));
+                if (!uri.isOpaque()
+                        && Stream.of("file", "http", "https")
+                                .anyMatch(each -> each.equals(uri.getScheme()))) {
+                    return uri;
+                }
+            }
+        } catch (URISyntaxException _) {
+            // its message would quote the URL, which can be signed
+        }
+        throw CypherError.EXTERNAL_RESOURCE_FAILED.of(
+                "LOAD CSV needs a URL that begins with file:///, http:// or https://.");
+    }
+
+    /** The path is one inside of an allowed folder, or else relative to one, as in Neo4j. */
+    private InputStream local(URI uri) throws IOException {
+        if (folders.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "LOAD CSV cannot read files. The node's operator can allow folders with the setting csv-folders.");
+        }
+        if (uri.getRawAuthority() == null && uri.getPath().indexOf(0) < 0) {
+            for (Path folder : folders) {
+                for (Path path :
+                        List.of(
+                                Path.of(uri.getPath()),
+                                folder.resolve(uri.getPath().replaceFirst("^/+", "")))) {
+                    if (Files.isRegularFile(path)
+                            && Files.isDirectory(folder)
+                            && path.toRealPath() instanceof Path real
+                            && real.startsWith(folder.toRealPath())) {
+                        return Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS);
+                    }
+                }
+            }
+        }
+        // one answer for both cases, so that a caller learns nothing about other folders
+        throw new IOException("no folder of the setting csv-folders has this file");
+    }
+
+    /** Without user and query, which can have secrets. */
+    private static RuntimeException failed(URI uri, Exception cause) {
+        return CypherError.EXTERNAL_RESOURCE_FAILED.of(
+                "LOAD CSV cannot read %s://%s%.200s: %s"
+                        .formatted(
+                                uri.getScheme(),
+                                Objects.requireNonNullElse(uri.getHost(), ""),
+                                uri.getPath(),
+                                cause.getMessage()));
+    }
+
+    /** One file of one query. */
+    private final class OpenFile implements Records {
+        private final URI uri;
+        private final ResourceAccount account;
+        private InputStream bytes = InputStream.nullInputStream();
+        private Iterator<List<@Nullable String>> records = Collections.emptyIterator();
+        private long reserved;
+        private long recordBytes;
+        private boolean isClosed;
+
+        OpenFile(URI uri, ResourceAccount account) {
+            this.uri = uri;
+            this.account = account;
+        }
+
+        void begin(char delimiter) throws IOException {
+            if (open.incrementAndGet() > OPEN_MAX) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Queries are reading %d CSV files. Try again later.".formatted(OPEN_MAX));
+            }
+            count(0);
+            bytes =
+                    uri.getScheme().equals("file")
+                            ? local(uri)
+                            : Download.open(uri, hosts, account);
+            if (uri.getPath().endsWith(".gz")) {
+                bytes = new GZIPInputStream(bytes);
+            }
+            records =
+                    Csv.fields(
+                            new FilterInputStream(bytes) {
+                                @Override
+                                public int read(byte[] buffer, int offset, int length)
+                                        throws IOException {
+                                    int read = super.read(buffer, offset, length);
+                                    count(Math.max(0, read));
+                                    return read;
+                                }
+                            },
+                            delimiter);
+        }
+
+        private void count(int read) {
+            account.checkpoint();
+            recordBytes += read;
+            long needed =
+                    BUFFER_BYTES + RECORD_FACTOR * Math.min(recordBytes, Csv.MAX_RECORD_CHARACTERS);
+            if (needed > reserved) {
+                account.reserve(needed - reserved);
+                reserved = needed;
+            }
+        }
+
+        @Override
+        public @Nullable List<@Nullable String> next() {
+            try {
+                recordBytes = 0;
+                if (!isClosed && records.hasNext()) {
+                    return records.next();
+                }
+                close();
+                return null;
+            } catch (UncheckedIOException e) {
+                throw failed(uri, Objects.requireNonNull(e.getCause()));
+            } catch (HedgerowException e) {
+                throw e.failure() == Failure.ROWS_INVALID ? failed(uri, e) : e;
+            }
+        }
+
+        @Override
+        public void close() {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            open.decrementAndGet();
+            account.release(reserved);
+            records = Collections.emptyIterator();
+            try {
+                bytes.close();
+            } catch (IOException _) {
+                // nothing was written, so nothing is lost
+            }
+        }
+    }
+}
