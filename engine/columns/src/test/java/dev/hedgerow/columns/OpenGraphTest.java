@@ -193,7 +193,10 @@ class OpenGraphTest {
             })
     void statementConflictsOnlyWithCommitsThatChangeWhatItRead(
             String first, String second, boolean conflicts) {
-        var _ = open.run("main", "CREATE (:A {k: 1})-[:R]->(:C)");
+        var _ =
+                open.run(
+                        "main",
+                        "CREATE (:A {k: 1})-[:R]->(:C) FOREACH (k IN range(10, 99) | CREATE (:A {k: k}))");
         var writable = new WritableVersion(open.version("main"), environment);
         var _ = TestEngine.rows(writable.data(), first);
         var _ = open.run("main", second);

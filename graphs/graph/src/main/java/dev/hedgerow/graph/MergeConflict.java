@@ -39,7 +39,12 @@ public record MergeConflict(
          * One wrote to a type or property that the other dropped, converted back, or gave a new
          * key.
          */
-        DROPPED_AND_CHANGED
+        DROPPED_AND_CHANGED,
+        /**
+         * In an open graph, each has its own node with the same unique values. No resolution
+         * applies: a commit on the merged branch must give its node the id of ours.
+         */
+        DUPLICATE
     }
 
     /**

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -210,10 +211,9 @@ public record OpenRow(
     }
 
     /**
-     * The row for people: {@code Entity {name: "Ada"}}, from its identity, or else a property that
-     * usually names things.
+     * The properties that name the entity: of its identity, or else one that usually names things.
      */
-    public String caption() {
+    public Map<String, Object> naming() {
         List<String> shown =
                 identity.stream()
                         .filter(part -> part.startsWith("."))
@@ -221,20 +221,26 @@ public record OpenRow(
                         .filter(properties::containsKey)
                         .limit(CAPTION_MAX)
                         .toList();
-        if (shown.isEmpty()) {
-            shown = NAMING.stream().filter(properties::containsKey).limit(1).toList();
-        }
+        var naming = new LinkedHashMap<String, Object>();
+        (shown.isEmpty()
+                        ? NAMING.stream().filter(properties::containsKey).limit(1).toList()
+                        : shown)
+                .forEach(name -> naming.put(name, Objects.requireNonNull(properties.get(name))));
+        return naming;
+    }
+
+    /** The row for people: {@code Entity {name: "Ada"}}. */
+    public String caption() {
+        Map<String, Object> naming = naming();
         String label = labels.isEmpty() ? NODE : labels.getFirst();
-        return shown.isEmpty()
+        return naming.isEmpty()
                 ? label + " " + id
                 : label
-                        + shown.stream()
-                                .map(name ->
-                                        name
+                        + naming.entrySet().stream()
+                                .map(each ->
+                                        each.getKey()
                                                 + ": "
-                                                + OpenValues.canonical(
-                                                        Objects.requireNonNull(
-                                                                properties.get(name))))
+                                                + OpenValues.canonical(each.getValue()))
                                 .collect(Collectors.joining(", ", " {", "}"));
     }
 }

@@ -65,7 +65,7 @@ public record Schema(
      * @param refusals the first rows that prevent each step
      * @param operation executes the migration, after a request to apply it
      */
-    @SchemaName("Schemas.Plan")
+    @SchemaName("SchemaPlan")
     public record Plan(
             String graph,
             String branch,

@@ -70,6 +70,7 @@ final class DroppedParts {
                                 List.of(),
                                 List.copyOf(types),
                                 List.copyOf(properties),
+                                List.of(),
                                 List.of()));
     }
 

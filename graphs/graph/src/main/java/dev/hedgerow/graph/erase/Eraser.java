@@ -22,17 +22,20 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -43,6 +46,11 @@ public final class Eraser {
 
     /** The number of edges that one commit deletes. */
     private static final int EDGES_MAX = 5_000;
+
+    /** Of the values by which texts are searched for a node. */
+    private static final int WORD_MAX = 1_024;
+
+    private static final int WORDS_MAX = 100;
 
     private final GraphContext graph;
     private final String id;
@@ -61,10 +69,43 @@ public final class Eraser {
                 graph.rows(BranchRecord.read(tx, graph.id(), Branch.MAIN).schemaVersion()).schema();
         NodeRef node =
                 new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
+        RowMapper rows = graph.rows(main.version());
+        if (!main.isOpen() || !key.type().equals(OpenRow.NODE)) {
+            return plan(
+                    tx,
+                    new Subject(
+                            "a node of " + key.type(),
+                            List.of(node),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of()));
+        }
+        var words = new LinkedHashSet<String>();
+        for (String name : branchNames(tx.snapshot())) {
+            BranchOverlay.snapshot(
+                            graph.id(), BranchRecord.read(tx.snapshot(), graph.id(), name), tx)
+                    .get(space -> space.node(node))
+                    .ifPresent(row ->
+                            OpenRow.of(rows.values(node, row.value()))
+                                    .naming()
+                                    .values()
+                                    .forEach(value -> words.add(value.toString())));
+        }
+        // a retired id is a hash of the values that the node once had
+        List<NodeRef> nodes = List.of(node, rows.retired((UUID) rows.key(node).key().getFirst()));
         return plan(
                 tx,
                 new Subject(
-                        "a node of " + key.type(), List.of(node), List.of(), List.of(), List.of()));
+                        "a node",
+                        nodes,
+                        List.of(),
+                        List.of(),
+                        words.stream()
+                                .filter(word -> word.length() <= WORD_MAX)
+                                .limit(WORDS_MAX)
+                                .toList(),
+                        List.of()));
     }
 
     /** See {@code Erasure.plan}. */

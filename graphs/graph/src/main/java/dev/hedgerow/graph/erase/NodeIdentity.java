@@ -102,7 +102,13 @@ final class NodeIdentity {
                                                                 .map(Property::name)
                                                                 .toList()))
                         .toList();
-        return new Subject(subject.description(), List.copyOf(nodes), List.of(), List.of(), notes);
+        return new Subject(
+                subject.description(),
+                List.copyOf(nodes),
+                List.of(),
+                List.of(),
+                subject.words(),
+                notes);
     }
 
     private static List<NodeRef> ofType(Set<NodeRef> nodes, EntityType type) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
  * @param description without a key, such as {@code a node of Customer}
  * @param nodes one node, with each key that it has had
  * @param types with all their rows
+ * @param words the texts by which people know a node of an open graph, whose key is only an id
  * @param notes what the erasure cannot reach, for its report
  */
 public record Subject(
@@ -19,11 +20,13 @@ public record Subject(
         List<NodeRef> nodes,
         List<Integer> types,
         List<PropertyRef> properties,
+        List<String> words,
         List<String> notes) {
     public Subject {
         nodes = List.copyOf(nodes);
         types = List.copyOf(types);
         properties = List.copyOf(properties);
+        words = List.copyOf(words);
         notes = List.copyOf(notes);
     }
 
@@ -39,6 +42,7 @@ public record Subject(
                         properties.stream()
                                 .map(each -> Tuple.of(each.type(), each.number()))
                                 .toList()),
+                Tuple.ofAll(words),
                 Tuple.ofAll(notes));
     }
 
@@ -54,7 +58,8 @@ public record Subject(
                         (all, i) ->
                                 new PropertyRef(
                                         integer(all.tuple(i), 0), integer(all.tuple(i), 1))),
-                list(row.tuple(4), Tuple::string));
+                list(row.tuple(4), Tuple::string),
+                list(row.tuple(5), Tuple::string));
     }
 
     private static <T> List<T> list(Tuple all, BiFunction<Tuple, Integer, T> element) {

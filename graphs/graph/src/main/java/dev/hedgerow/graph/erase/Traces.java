@@ -47,6 +47,7 @@ public final class Traces {
         }
         subject.types()
                 .forEach(type -> schemas.of(type).forEach(each -> typeNames.add(each.name())));
+        subject.words().stream().filter(word -> word.length() >= WORD_MIN).forEach(keyWords::add);
         for (NodeRef node : subject.nodes()) {
             List<Object> key =
                     EntityKeyCodec.decode(schemas.of(node.type()).getLast().key(), node.key());

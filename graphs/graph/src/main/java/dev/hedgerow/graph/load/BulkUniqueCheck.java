@@ -8,8 +8,8 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Uniqueness;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class BulkUniqueCheck implements AutoCloseable {
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
-    private final Consumer<Violation> violations;
+    private final Violations violations;
     private final ExternalSorter sorter;
 
     /** Type and number of the rules whose stored entries have no meaning. */
@@ -43,7 +42,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
             LoadRequest.Limits limits,
-            Consumer<Violation> violations) {
+            Violations violations) {
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.violations = violations;
@@ -189,12 +188,14 @@ public final class BulkUniqueCheck implements AutoCloseable {
 
     private void alike(ValueClaim claim, Tuple holder) {
         TypeRowCodec type = rowMapper.of(rowMapper.schema().find(claim.type()).orElseThrow());
-        violations.accept(
+        violations.addAlike(
                 Uniqueness.alike(
                         claim.place(),
                         rowMapper.key(Ref.of(type.type(), claim.entity())),
                         rowMapper.key(Ref.of(type.type(), holder)),
-                        rowMapper.describe(claim.type(), claim.values())));
+                        rowMapper.describe(claim.type(), claim.values())),
+                Ref.of(type.type(), claim.entity()),
+                Ref.of(type.type(), holder));
     }
 
     @Override

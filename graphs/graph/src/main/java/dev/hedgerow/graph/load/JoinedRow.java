@@ -1,9 +1,14 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.graph.open.OpenMerge;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,19 +46,41 @@ public final class JoinedRow {
             left.put(WHOLE_ROW, UNSETTLED);
             return left;
         }
-        var numbers = new LinkedHashSet<>(one.keySet());
-        numbers.addAll(other.keySet());
-        var merged = new LinkedHashMap<Integer, Object>();
-        for (int number : numbers) {
-            Object before = base == null ? null : base.get(number);
-            Object a = one.get(number);
-            Object b = other.get(number);
+        Map<Integer, Object> merged =
+                joined(Objects.requireNonNullElse(base, Map.of()), one, other);
+        if (one.get(OpenRow.PROPERTIES) instanceof OpenValues.ByName own) {
+            merged.put(
+                    OpenRow.PROPERTIES,
+                    new OpenValues.ByName(
+                            joined(OpenMerge.properties(base), own, OpenMerge.properties(other))));
+            Object before = base == null ? List.of() : base.get(OpenRow.LABELS);
+            if (before instanceof List
+                    && one.get(OpenRow.LABELS) instanceof List<?> a
+                    && other.get(OpenRow.LABELS) instanceof List<?> b) {
+                merged.put(
+                        OpenRow.LABELS,
+                        OpenMerge.labels(
+                                OpenRow.names(before), OpenRow.names(a), OpenRow.names(b)));
+            }
+        }
+        return merged;
+    }
+
+    private static <K> Map<K, Object> joined(
+            Map<K, Object> base, Map<K, Object> one, Map<K, Object> other) {
+        var keys = new LinkedHashSet<>(one.keySet());
+        keys.addAll(other.keySet());
+        var merged = new LinkedHashMap<K, Object>();
+        for (K key : keys) {
+            Object before = base.get(key);
+            Object a = one.get(key);
+            Object b = other.get(key);
             Object value =
                     Objects.equals(a, b) || Objects.equals(b, before)
                             ? a
                             : Objects.equals(a, before) ? b : UNSETTLED;
             if (value != null) {
-                merged.put(number, value);
+                merged.put(key, value);
             }
         }
         return merged;
@@ -67,20 +94,41 @@ public final class JoinedRow {
         }
         Map<Integer, Object> left = one == null ? Map.of(WHOLE_ROW, UNSETTLED) : one;
         Map<Integer, Object> right = other == null ? Map.of(WHOLE_ROW, UNSETTLED) : other;
+        Map<Integer, Object> joined = agreed(left, right);
+        if (!OpenMerge.properties(left).isEmpty() || !OpenMerge.properties(right).isEmpty()) {
+            joined.put(
+                    OpenRow.PROPERTIES,
+                    new OpenValues.ByName(
+                            agreed(OpenMerge.properties(left), OpenMerge.properties(right))));
+        }
+        return joined;
+    }
+
+    private static <K> Map<K, Object> agreed(Map<K, Object> left, Map<K, Object> right) {
         var joined = new LinkedHashMap<>(left);
         joined.putAll(right);
-        joined.replaceAll((number, value) ->
-                Objects.equals(left.get(number), right.get(number)) ? value : UNSETTLED);
+        joined.replaceAll(
+                (key, value) -> Objects.equals(left.get(key), right.get(key)) ? value : UNSETTLED);
         return joined;
     }
 
     /** The values on which all states agree. */
     static @Nullable public Map<Integer, Object> settled(@Nullable Map<Integer, Object> row) {
-        if (row == null || !row.containsValue(UNSETTLED)) {
+        if (row == null
+                || !(row.containsValue(UNSETTLED)
+                        || OpenMerge.properties(row).containsValue(UNSETTLED))) {
             return row;
         }
         var settled = new LinkedHashMap<>(row);
         settled.values().removeIf(value -> value.equals(UNSETTLED));
+        settled.replaceAll((_, value) -> {
+            if (!(value instanceof OpenValues.ByName properties)) {
+                return value;
+            }
+            var rest = new TreeMap<>(properties);
+            rest.values().removeIf(UNSETTLED::equals);
+            return new OpenValues.ByName(rest);
+        });
         return settled;
     }
 }

@@ -6,12 +6,14 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRows.Found;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
@@ -21,6 +23,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,10 @@ final class LoadWriter implements AutoCloseable {
     private final IndexedRowWriter puts;
     private final ExternalSorter incoming;
     private final LoadedTypes types;
+
+    /** The keys of the ids that the load retires, with a value if it has a row for one itself. */
+    private final ExternalSorter retired;
+
     private List<String> outdated = List.of();
     private long written;
 
@@ -72,13 +79,14 @@ final class LoadWriter implements AutoCloseable {
         this.progress = progress;
         this.violations = violations;
         nodes = new LoadedNodes(limits.folder());
-        uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations::add);
+        uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations);
         degrees = new BulkCardinalityCheck(branchOverlay, rowMapper, limits, violations::add);
         puts =
                 new IndexedRowWriter(
                         target, branchOverlay, uniques, rowMapper.pending(), violations::add);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
         types = LoadedTypes.of(branchOverlay, rowMapper);
+        retired = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /**
@@ -104,6 +112,7 @@ final class LoadWriter implements AutoCloseable {
             outdated = loaded.outdated();
         }
         incoming();
+        retireIds();
         degrees.check(nodes);
         uniques.write(target);
         target.finish();
@@ -136,6 +145,9 @@ final class LoadWriter implements AutoCloseable {
         }
         TypeRowCodec type = found.row().type().rows();
         boolean isNew = found.before().isEmpty();
+        if (rowMapper.schema().isOpen() && type.type().name().equals(OpenRow.RETIRED)) {
+            retired.add(found.row().key(), BranchOverlay.PRESENT);
+        }
         if (found.row().goes()) {
             if (!isNew) {
                 byte[] before = found.before().get().value();
@@ -158,6 +170,10 @@ final class LoadWriter implements AutoCloseable {
                 found.before().map(entry -> type.decode(entry.value())).orElse(null);
         if (!after.equals(before)) {
             puts.derived(row, kind, before, after);
+            type.retired(before, after)
+                    .ifPresent(id ->
+                            retired.add(
+                                    LoadedRow.key(rowMapper.retired(id)), BranchOverlay.TOMBSTONE));
         }
         return kind;
     }
@@ -185,6 +201,36 @@ final class LoadWriter implements AutoCloseable {
                 yield row.whole(type.encode(TypedRow.over(Map.of(), given)));
             }
         };
+    }
+
+    /** Retires the ids of an open graph's entities that have lost their identity. */
+    private void retireIds() {
+        LoadedType type = types.nodes().getLast();
+        var ids = new PeekingCursor(retired.sorted());
+        for (KeyedBytes first = ids.peek(); first != null; first = ids.peek()) {
+            boolean isLoaded = false;
+            for (KeyedBytes next = first;
+                    next != null && Arrays.equals(next.key(), first.key());
+                    next = ids.peek()) {
+                isLoaded |= next.value().length > 0;
+                ids.skip();
+            }
+            var ref = (Ref.NodeRef) LoadedRow.read(type, first).ref();
+            if (!isLoaded && branchOverlay.get(space -> space.node(ref)).isEmpty()) {
+                byte[] row =
+                        type.rows()
+                                .encode(
+                                        Map.of(
+                                                OpenRow.ID,
+                                                Objects.requireNonNull(ref.key().get(0))));
+                puts.plain(
+                        LoadedRow.read(
+                                type,
+                                new KeyedBytes(
+                                        first.key(), LoadedRow.value(Change.Kind.INSERTED, row))),
+                        Change.Kind.INSERTED);
+            }
+        }
     }
 
     /** Writes all edges of a type, ordered by source. */
@@ -321,5 +367,6 @@ final class LoadWriter implements AutoCloseable {
         uniques.close();
         degrees.close();
         incoming.close();
+        retired.close();
     }
 }

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -211,6 +212,7 @@ public final class Loader {
         private final Optional<Statement> statement;
         private final RowMapper rowMapper;
         private final RowValidator typing;
+        private final RowIdentities identities;
         private final ExternalSorter sorter;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
         private final RowPrefetcher ahead;
@@ -227,6 +229,7 @@ public final class Loader {
             this.request = request;
             this.rowMapper = rowMapper;
             this.large = large;
+            identities = new RowIdentities(graphContext, request.branch(), rowMapper);
             typing =
                     new RowValidator(
                             rowMapper,
@@ -252,7 +255,7 @@ public final class Loader {
             if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, row);
             }
-            typing.add(row);
+            typing.add(identities.identified(row));
             if (!large && count < KEPT_ROWS) {
                 kept.add(row);
             }

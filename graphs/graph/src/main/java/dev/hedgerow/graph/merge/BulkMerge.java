@@ -183,7 +183,12 @@ final class BulkMerge {
             decisions.keepEdges(types, keptEdges, deletedNodeConflicts::restored);
             var decided = new Decided(sides, threeWayMerge, decisions, deletedNodeConflicts);
             try (var writer =
-                    new MergeWriter(decided, target, limits, checked::add, progress::at)) {
+                    new MergeWriter(
+                            decided,
+                            target,
+                            limits,
+                            checked.diverting(threeWayMerge.duplicates(sides.states()::versions)),
+                            progress::at)) {
                 writer.write(types);
             }
             var conflicts =

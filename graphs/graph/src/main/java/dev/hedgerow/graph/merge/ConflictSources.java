@@ -2,12 +2,16 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.branch.ValueOrigins.Part;
 import dev.hedgerow.graph.branch.ValueOrigins.State;
 import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
+import dev.hedgerow.graph.open.OpenMerge;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +30,12 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
             for (ConflictRow each : conflicts) {
                 MergeConflict conflict = each.conflict();
                 Ref ref = each.row().ref();
-                Part part = part(each.property());
+                Part part = part(each);
+                Ref our =
+                        conflict.ours().value() instanceof Node node
+                                        && conflict.kind() == MergeConflict.Kind.DUPLICATE
+                                ? new Ref.NodeRef(ref.type(), Tuple.ofAll(node.key()))
+                                : ref;
                 complete.add(
                         new MergeConflict(
                                 conflict.id(),
@@ -34,7 +43,7 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                                 conflict.entity(),
                                 conflict.property(),
                                 conflict.base().with(base(origins, each, part)),
-                                conflict.ours().with(origins.of(ours, ref, part)),
+                                conflict.ours().with(origins.of(ours, our, part)),
                                 conflict.theirs().with(origins.of(theirs, ref, part)),
                                 conflict.digest(),
                                 conflict.problem()));
@@ -55,7 +64,15 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                 .flatMap(state -> origins.of(state, conflict.row().ref(), part));
     }
 
-    private static Part part(int property) {
+    private static Part part(ConflictRow conflict) {
+        int property = conflict.property();
+        // only the rows of open graphs have values by name, so they never differ in a typed one
+        if (property == OpenRow.PROPERTIES
+                && !OpenMerge.properties(conflict.row().ours())
+                        .equals(OpenMerge.properties(conflict.row().theirs()))) {
+            return row ->
+                    OpenMerge.properties(row).get(conflict.conflict().property().orElseThrow());
+        }
         return property == RowVersions.WHOLE_ROW
                 ? row -> row
                 : row -> row == null ? null : row.get(property);

@@ -110,6 +110,7 @@ final class MergeCommit {
     /** Whether resolutions or the schema can settle a conflict in favour of the branch. */
     private static boolean canKeepRows(MergeRequest request, Schema schema) {
         return request.otherwise().isPresent()
+                || schema.isOpen()
                 || !request.resolutions().isEmpty()
                 || Stream.concat(schema.nodes().stream(), schema.edges().stream())
                         .flatMap(type -> type.properties().stream())

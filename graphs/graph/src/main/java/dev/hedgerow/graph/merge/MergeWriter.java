@@ -18,8 +18,8 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
@@ -29,7 +29,6 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,7 @@ final class MergeWriter implements AutoCloseable {
     private final MergeDecisions decisions;
     private final DeletedNodeConflicts deletedNodeConflicts;
     private final BulkLoadSink target;
-    private final Consumer<Violation> violations;
+    private final Violations violations;
     private final LongConsumer progress;
     private final LoadedNodes nodes;
     private final ExternalSorter missing;
@@ -67,7 +66,7 @@ final class MergeWriter implements AutoCloseable {
             Decided decided,
             BulkLoadSink target,
             LoadRequest.Limits limits,
-            Consumer<Violation> violations,
+            Violations violations,
             LongConsumer progress) {
         sides = decided.sides();
         threeWayMerge = decided.threeWay();
@@ -81,8 +80,8 @@ final class MergeWriter implements AutoCloseable {
         missing = new ExternalSorter(limits.folder(), limits.partBytes());
         corrections = new ExternalSorter(limits.folder(), limits.partBytes());
         uniques = new BulkUniqueCheck(sides.ours(), rows, limits, violations);
-        degrees = new BulkCardinalityCheck(sides.ours(), rows, limits, violations);
-        puts = new IndexedRowWriter(target, sides.ours(), uniques, rows.pending(), violations);
+        degrees = new BulkCardinalityCheck(sides.ours(), rows, limits, violations::add);
+        puts = new IndexedRowWriter(target, sides.ours(), uniques, rows.pending(), violations::add);
     }
 
     void write(LoadedTypes types) {
@@ -292,7 +291,7 @@ final class MergeWriter implements AutoCloseable {
         }
 
         private void refuse(EdgeRef edge, boolean source) {
-            violations.accept(
+            violations.add(
                     Constraints.endMissing(LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
         }
     }

@@ -5,6 +5,10 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZonedDateTime;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +50,17 @@ final class MergedValue {
 
     private static int compare(Object a, Object b) {
         return switch (a) {
-            case Long _, BigInteger _ -> integer(a).compareTo(integer(b));
-            case Double x when b instanceof Double y -> x.compareTo(y);
+            case Long _, BigInteger _ when !(b instanceof Double) ->
+                    integer(a).compareTo(integer(b));
             case BigDecimal x when b instanceof BigDecimal y -> x.compareTo(y);
+            case Number x when b instanceof Number y ->
+                    Double.compare(x.doubleValue(), y.doubleValue());
             case LocalDate x when b instanceof LocalDate y -> x.compareTo(y);
             case Instant x when b instanceof Instant y -> x.compareTo(y);
+            case ZonedDateTime x when b instanceof ZonedDateTime y -> x.compareTo(y);
+            case LocalDateTime x when b instanceof LocalDateTime y -> x.compareTo(y);
+            case LocalTime x when b instanceof LocalTime y -> x.compareTo(y);
+            case OffsetTime x when b instanceof OffsetTime y -> x.compareTo(y);
             case Boolean x when b instanceof Boolean y -> x.compareTo(y);
             default -> a.toString().compareTo(b.toString());
         };

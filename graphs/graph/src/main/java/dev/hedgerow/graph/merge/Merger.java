@@ -121,9 +121,7 @@ public final class Merger {
             Optional<CommitTimestamp> at) {
         var attempt = new Attempt(tx, request, listing, Target.past(tx, graphContext, request, at));
         attempt.plan();
-        if (attempt.threeWayMerge.total() == 0) {
-            attempt.check();
-        }
+        attempt.check();
         var tally = new Counts.Tally();
         var changes = new ChangePage(listing.changes());
         for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {
@@ -183,11 +181,11 @@ public final class Merger {
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), attempt.into, tx);
             throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
+        attempt.check();
         if (attempt.threeWayMerge.total() > 0) {
             throw new MergeAborted(
                     new MergeOutcome.Conflicts(attempt.conflicts(), attempt.threeWayMerge.total()));
         }
-        attempt.check();
         if (!attempt.violations.isEmpty()) {
             throw new MergeAborted(
                     new MergeOutcome.Rejected(
@@ -295,8 +293,15 @@ public final class Merger {
             return new ChangeSetCommit(tx, ours, rowMapper, changeSet);
         }
 
+        /** Rows with conflicts are not final, so they are only searched for duplicates. */
         void check() {
-            commit().check(reader, violations);
+            boolean isFinal = threeWayMerge.total() == 0;
+            if (isFinal || rowMapper.schema().isOpen()) {
+                commit().check(
+                                reader,
+                                (isFinal ? violations : new Violations(0))
+                                        .diverting(threeWayMerge.duplicates(sides::versions)));
+            }
         }
 
         Counts write() {

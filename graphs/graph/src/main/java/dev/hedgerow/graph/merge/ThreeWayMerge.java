@@ -10,22 +10,34 @@ import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.migration.RowConverter;
+import dev.hedgerow.graph.open.OpenMerge;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.Tuple;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +49,10 @@ final class ThreeWayMerge {
 
     private static final String OTHER_CHOICE = "choose ours, theirs or a value";
 
+    /** Stands for the labels of a node where the name of a property is expected. */
+    private static final String LABELS = ":labels";
+
+    private final boolean isOfBranches;
     private final MergeSchemas schemas;
     private final RowMapper rowMapper;
     private final Schema target;
@@ -57,6 +73,7 @@ final class ThreeWayMerge {
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
+        this.isOfBranches = request.source() == MergeRequest.Source.BRANCH;
         this.schemas = schemas;
         this.rowMapper = schemas.rows();
         this.target = schemas.target();
@@ -232,7 +249,9 @@ final class ThreeWayMerge {
                 case null, default -> ours;
             };
         }
-        return properties(row, ours, theirs);
+        return rowMapper.of(row.ref()).isOpen()
+                ? byName(row, ours, theirs)
+                : properties(row, ours, theirs);
     }
 
     private Map<Integer, Object> properties(
@@ -240,46 +259,133 @@ final class ThreeWayMerge {
         var merged = new LinkedHashMap<Integer, Object>(ours);
         for (Property property : rowMapper.of(row.ref()).type().properties()) {
             int number = property.number();
-            Object base = row.base() == null ? null : row.base().get(number);
-            Object our = ours.get(number);
-            Object their = theirs.get(number);
-            if (!Objects.equals(their, our) && !Objects.equals(base, their)) {
-                Object value =
-                        Objects.equals(base, our)
-                                ? their
-                                : settle(row, property, new MergeVersions(base, our, their));
-                if (value == null) {
-                    merged.remove(number);
-                } else {
-                    merged.put(number, value);
-                }
-            }
+            var values =
+                    new Versions(
+                            row.base() == null ? null : row.base().get(number),
+                            ours.get(number),
+                            theirs.get(number));
+            merged.compute(
+                    number,
+                    (_, _) ->
+                            values.merged(() -> {
+                                MergePolicy policy =
+                                        target.find(row.ref().type())
+                                                .flatMap(type -> type.shape().find(number))
+                                                .map(Property::merge)
+                                                .orElse(MergePolicy.MANUAL);
+                                return settle(
+                                        row,
+                                        new Part(property.name(), property, policy, List.of()),
+                                        values);
+                            }));
         }
         return merged;
     }
 
-    /** The three versions of a property's value. */
-    private record MergeVersions(
-            @Nullable Object base, @Nullable Object ours, @Nullable Object theirs) {}
+    /** Merges an entity of an open graph. If both sides have created it, the base is empty. */
+    private Map<Integer, Object> byName(
+            RowVersions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
+        EntityType type = rowMapper.of(row.ref()).type();
+        OpenRow our = OpenRow.of(ours);
+        OpenRow their = OpenRow.of(theirs);
+        List<String> labels =
+                Stream.concat(our.labels().stream(), their.labels().stream()).distinct().toList();
+        var properties = new TreeMap<String, Object>(their.properties());
+        properties.putAll(our.properties());
+        for (String name : List.copyOf(properties.keySet())) {
+            var values =
+                    new Versions(
+                            OpenMerge.properties(row.base()).get(name),
+                            our.properties().get(name),
+                            their.properties().get(name));
+            properties.compute(
+                    name,
+                    (_, _) ->
+                            values.merged(() -> {
+                                MergePolicy policy =
+                                        OpenMerge.policy(
+                                                target.find(type.number()).orElseThrow(),
+                                                labels,
+                                                name,
+                                                values.ours(),
+                                                values.theirs());
+                                Object value =
+                                        OpenMerge.areEqual(values.ours(), values.theirs())
+                                                ? values.ours()
+                                                : settle(
+                                                        row,
+                                                        new Part(
+                                                                name,
+                                                                type.shape()
+                                                                        .property(
+                                                                                OpenRow.PROPERTIES),
+                                                                policy,
+                                                                labels),
+                                                        values);
+                                return value == null ? null : OpenValues.stored(value);
+                            }));
+        }
+        Object base = row.base() == null ? null : row.base().get(OpenRow.LABELS);
+        List<String> merged =
+                JoinedRow.UNSETTLED.equals(base)
+                                && !Set.copyOf(our.labels()).equals(Set.copyOf(their.labels()))
+                        ? OpenRow.names(
+                                settle(
+                                        row,
+                                        new Part(
+                                                LABELS,
+                                                type.shape().property(OpenRow.LABELS),
+                                                MergePolicy.MANUAL,
+                                                List.of()),
+                                        new Versions(base, our.labels(), their.labels())))
+                        : OpenMerge.labels(OpenRow.names(base), our.labels(), their.labels());
+        return new OpenRow(our.id(), merged, our.identity(), new OpenValues.ByName(properties))
+                .values(type instanceof NodeType);
+    }
 
-    private @Nullable Object settle(RowVersions row, Property property, MergeVersions values) {
-        EntityKey key = rowMapper.key(row.ref());
-        String id = key + "." + property.name();
-        Resolution.Choice choice = choice(id, () -> digest(row, property.number()));
-        MergePolicy policy =
-                target.find(row.ref().type())
-                        .flatMap(type -> type.shape().find(property.number()))
-                        .map(Property::merge)
-                        .orElse(MergePolicy.MANUAL);
+    /** The three versions of a property's value. */
+    private record Versions(@Nullable Object base, @Nullable Object ours, @Nullable Object theirs) {
+        /** The value of the side that has changed it, or of the conflict if both have. */
+        @Nullable Object merged(Supplier<@Nullable Object> conflict) {
+            return Objects.equals(theirs, ours) || Objects.equals(base, theirs)
+                    ? ours
+                    : Objects.equals(base, ours) ? theirs : conflict.get();
+        }
+    }
+
+    /**
+     * What can have a conflict within a row.
+     *
+     * @param stored the property itself, or the map that has it
+     * @param labels of an open graph's entity. The resolution {@code :Label.name} applies to all
+     *     with that label.
+     */
+    private record Part(String name, Property stored, MergePolicy policy, List<String> labels) {
+        boolean isInMap() {
+            return stored.type() instanceof ValueType.OpenMap;
+        }
+    }
+
+    private @Nullable Object settle(RowVersions row, Part part, Versions values) {
+        String id = rowMapper.key(row.ref()) + "." + part.name();
+        String resolved =
+                Stream.concat(
+                                Stream.of(id),
+                                part.labels().stream()
+                                        .map(label -> ":" + label + "." + part.name()))
+                        .filter(resolutions::containsKey)
+                        .findFirst()
+                        .orElse(id);
+        Resolution.Choice choice = choice(resolved, () -> digest(row, part));
         boolean converts =
                 !(values.ours() instanceof RowConverter.Failed
                         || values.theirs() instanceof RowConverter.Failed);
-        if (choice == null && policy != MergePolicy.MANUAL && converts) {
-            return MergedValue.of(policy, values.ours(), values.theirs());
+        if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {
+            return MergedValue.of(part.policy(), values.ours(), values.theirs());
         }
         return switch (choice) {
             case null -> {
-                add(id, () -> conflict(row, property, values, key));
+                add(id, () -> conflict(row, part, values));
                 yield values.ours();
             }
             case Resolution.Ours _ -> values.ours();
@@ -291,26 +397,105 @@ final class ThreeWayMerge {
                 }
                 yield values.base();
             }
-            case Resolution.Value(Object raw) -> typed(property, raw, id);
+            case Resolution.Value(Object raw) when part.isInMap() ->
+                    typed(part.stored(), Collections.singletonMap(part.name(), raw), id)
+                                    instanceof Map<?, ?> one
+                            ? one.get(part.name())
+                            : null;
+            case Resolution.Value(Object raw) -> typed(part.stored(), raw, id);
         };
     }
 
-    private ConflictRow conflict(
-            RowVersions row, Property property, MergeVersions values, EntityKey key) {
+    private String digest(RowVersions row, Part part) {
+        String name = part.name();
+        return digest(
+                part.isInMap()
+                        ? new RowVersions(
+                                row.ref(),
+                                OpenMerge.only(row.base(), name),
+                                OpenMerge.only(row.ours(), name),
+                                OpenMerge.only(row.theirs(), name))
+                        : row,
+                part.stored().number());
+    }
+
+    private ConflictRow conflict(RowVersions row, Part part, Versions values) {
+        EntityKey key = rowMapper.key(row.ref());
         Object base = JoinedRow.UNSETTLED.equals(values.base()) ? null : values.base();
         return new ConflictRow(
                 new MergeConflict(
-                        key + "." + property.name(),
+                        key + "." + part.name(),
                         MergeConflict.Kind.PROPERTY,
                         key,
-                        Optional.of(property.name()),
+                        Optional.of(part.name()),
                         shown(base),
                         shown(values.ours()),
                         shown(values.theirs()),
-                        digest(row, property.number()),
-                        "%s: both branches changed %s".formatted(key, property.name())),
+                        digest(row, part),
+                        "%s: both branches changed %s".formatted(caption(row), part.name())),
                 row,
-                property.number());
+                part.stored().number());
+    }
+
+    /** The entity for people. The key of an open graph's entity tells them nothing. */
+    private String caption(RowVersions row) {
+        Map<Integer, Object> values = row.ours() == null ? row.theirs() : row.ours();
+        return values != null && rowMapper.of(row.ref()).isOpen()
+                ? OpenRow.of(values).caption()
+                : rowMapper.key(row.ref()).toString();
+    }
+
+    /**
+     * Takes two nodes with the same unique values as a conflict, if each has them from another
+     * side.
+     */
+    BiPredicate<Ref, Ref> duplicates(Function<Ref, RowVersions> read) {
+        return (one, other) ->
+                isOfBranches
+                        && one instanceof Ref.NodeRef
+                        && rowMapper.of(one).isOpen()
+                        && (duplicate(read.apply(one), read.apply(other))
+                                || duplicate(read.apply(other), read.apply(one)));
+    }
+
+    private boolean duplicate(RowVersions our, RowVersions their) {
+        TypeRowCodec codec = rowMapper.of(our.ref());
+        Optional<Tuple> values =
+                codec.uniques().stream()
+                        .flatMap(rule ->
+                                codec
+                                        .unique(rule, our.ref(), our.ours())
+                                        .filter(taken ->
+                                                codec.unique(rule, their.ref(), their.theirs())
+                                                        .equals(Optional.of(taken)))
+                                        .stream())
+                        .findFirst();
+        var row = new RowVersions(their.ref(), null, our.ours(), their.theirs());
+        EntityKey key = rowMapper.key(their.ref());
+        String id = key + "=" + rowMapper.key(our.ref());
+        values.ifPresent(taken ->
+                add(
+                        id,
+                        () ->
+                                new ConflictRow(
+                                        new MergeConflict(
+                                                id,
+                                                MergeConflict.Kind.DUPLICATE,
+                                                key,
+                                                Optional.empty(),
+                                                Side.of(null),
+                                                Side.of(rowMapper.entity(our.ref(), our.ours())),
+                                                Side.of(
+                                                        rowMapper.entity(
+                                                                their.ref(), their.theirs())),
+                                                digest(row, RowVersions.WHOLE_ROW),
+                                                "%s: each branch has its own node with the %s; unify them"
+                                                        .formatted(
+                                                                caption(row),
+                                                                codec.describe(taken))),
+                                        row,
+                                        RowVersions.WHOLE_ROW)));
+        return values.isPresent();
     }
 
     private static Side shown(@Nullable Object value) {
@@ -376,7 +561,7 @@ final class ThreeWayMerge {
                         Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.ours()))),
                         Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.theirs()))),
                         digest(row, RowVersions.WHOLE_ROW),
-                        key + ": " + problem),
+                        caption(row) + ": " + problem),
                 row,
                 RowVersions.WHOLE_ROW);
     }

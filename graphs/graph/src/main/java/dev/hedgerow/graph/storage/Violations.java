@@ -4,12 +4,14 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Collects the first problems of a request and counts all. */
 public class Violations {
     private final int max;
     private final List<Violation> first = new ArrayList<>();
     private long total;
+    private BiPredicate<Ref, Ref> duplicates = (_, _) -> false;
 
     public Violations(int max) {
         this.max = max;
@@ -29,6 +31,22 @@ public class Violations {
 
     public final void add(String place, String problem, String fix) {
         add(new Violation(place, problem, fix));
+    }
+
+    /**
+     * Offers the pairs of entities with the same unique values to a merge. Those that it accepts
+     * are no problems.
+     */
+    public final Violations diverting(BiPredicate<Ref, Ref> merge) {
+        duplicates = merge;
+        return this;
+    }
+
+    /** Adds the problem of two entities with the same unique values. */
+    public final void addAlike(Violation violation, Ref one, Ref other) {
+        if (!duplicates.test(one, other)) {
+            add(violation);
+        }
     }
 
     /** Adds the problems of another check, also those that it has only counted. */

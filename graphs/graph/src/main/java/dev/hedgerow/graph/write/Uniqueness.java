@@ -120,12 +120,14 @@ public final class Uniqueness {
 
     private void report(Violations violations, Claim claim, Ref holder) {
 
-        violations.add(
+        violations.addAlike(
                 alike(
                         claim.entry().place(),
                         rowMapper.key(claim.entry().ref()),
                         rowMapper.key(holder),
-                        rowMapper.describe(holder.type(), claim.values())));
+                        rowMapper.describe(holder.type(), claim.values())),
+                claim.entry().ref(),
+                holder);
     }
 
     /** Reports two nodes or edges with the same unique values. */

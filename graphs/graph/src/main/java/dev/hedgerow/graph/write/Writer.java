@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -70,13 +71,11 @@ public final class Writer {
     }
 
     private TypedRows typed(WriteRequest request) {
-        var typing =
-                new RowValidator(
-                        rows(request.branch()),
-                        ids(),
-                        Optional.empty(),
-                        WriteOutcome.VIOLATIONS_MAX);
-        request.rows().forEach(typing::add);
+        RowMapper rows = rows(request.branch());
+        var typing = new RowValidator(rows, ids(), Optional.empty(), WriteOutcome.VIOLATIONS_MAX);
+        request.rows().stream()
+                .map(new RowIdentities(graphContext, request.branch(), rows)::identified)
+                .forEach(typing::add);
         return typing.rows();
     }
 

@@ -9,6 +9,10 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -48,6 +52,13 @@ public final class JsonEncoder {
                 map.forEach((name, member) -> plain.put(String.valueOf(name), of(member, safe)));
                 yield plain;
             }
+            case LocalTime _,
+                    OffsetTime _,
+                    LocalDateTime _,
+                    ZonedDateTime _,
+                    OpenValues.Period _,
+                    OpenValues.Point _ ->
+                    TaggedJson.write(value, safe);
             default -> throw new IllegalArgumentException("no value: " + value.getClass());
         };
     }
