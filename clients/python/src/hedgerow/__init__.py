@@ -24,6 +24,7 @@ from .graph import Graph
 from .models import (
     Branch,
     Change,
+    ChangedEntity,
     Commit,
     Conflict,
     Counts,
@@ -53,6 +54,7 @@ __all__ = [
     "Branch",
     "CancelledError",
     "Change",
+    "ChangedEntity",
     "Client",
     "Commit",
     "Conflict",

@@ -67,16 +67,17 @@ class Client:
         return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
-        self, name: str, schema: str | os.PathLike[str], *, key: str | None = None
+        self, name: str, schema: str | os.PathLike[str] | None = None, *, key: str | None = None
     ) -> Graph:
         """Creates a graph.
 
         Args:
             name: Its name.
-            schema: The path of a ``.pg`` file, or a text in the schema language.
+            schema: The path of a ``.pg`` file, or a text in the schema language. Without it
+                the graph is open: it takes any labels and properties.
             key: The idempotency key.
         """
-        body = {"name": name, **schema_text(schema)}
+        body = {"name": name, **({} if schema is None else schema_text(schema))}
         self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
         return self.graph(name)
 

@@ -70,8 +70,11 @@ class Graph:
         return build(GraphInfo, self._get())
 
     def schema(self, at: View = "main") -> Schema:
-        """The schema at a view. ``print`` shows its text."""
-        return build(Schema, self._get("schema", at=view(at)))
+        """The schema at a view. ``print`` shows its text.
+
+        For an open graph, ``nodes`` and ``edges`` are the labels and relationship types in use.
+        """
+        return build(Schema, self._get("schema", at=view(at), counts="true"))
 
     def query(
         self,
@@ -358,6 +361,18 @@ class Graph:
         return build(
             MergePreview, self._post("merge/preview", {"from": branch, "into": into}, None)
         )
+
+    def unify(self, branch: str, into: str = "main", *, message: str | None = None) -> list[Commit]:
+        """Resolves the conflicts of the kind ``duplicate``, with commits on ``branch``.
+
+        Its nodes take the ids that ``into`` has for the same unique values. Only open graphs have
+        duplicates.
+        """
+        body = {"from": branch, "into": into, "message": message}
+        commits: list[Commit] = []
+        while (commit := build(Commit, self._post("merge/unify", body, new_key()))).counts:
+            commits.append(commit)
+        return commits
 
     def merge(
         self,

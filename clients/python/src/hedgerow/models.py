@@ -47,6 +47,15 @@ def counts_text(counts: Mapping[str, Counts]) -> str:
 
 
 @dataclass(frozen=True, slots=True)
+class ChangedEntity:
+    """A changed node or relationship of an open graph, with the labels of a node."""
+
+    caption: str
+    labels: tuple[str, ...] | None = None
+    labels_before: tuple[str, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Change:
     """A changed row. ``data`` has the new values and ``before`` the old ones."""
 
@@ -58,8 +67,11 @@ class Change:
     target: Any = field(default=None, metadata={"json": "to"})
     data: dict[str, Any] | None = None
     before: dict[str, Any] | None = None
+    entity: ChangedEntity | None = None
 
     def __str__(self) -> str:
+        if self.entity:
+            return f"{self.op} {self.entity.caption}"
         row = (
             f"{self.type} {self.key}" if self.type else f"{self.edge} {self.source} → {self.target}"
         )
@@ -230,6 +242,7 @@ class Conflict:
     base: Side = Side()
     ours: Side = Side()
     theirs: Side = Side()
+    caption: str | None = None
     problem: str = ""
     digest: str = ""
 
@@ -501,6 +514,7 @@ class Schema:
     text: str
     nodes: tuple[NodeType, ...]
     edges: tuple[EdgeType, ...]
+    open: bool = False
 
     def __str__(self) -> str:
         return self.text

@@ -39,17 +39,21 @@ class Node(_Entity):
         type: The name of its type.
         key: The value of its key. A tuple if the key has several properties.
         properties: The properties that have a value.
+        labels: In an open graph, all labels. ``type`` is the first, and ``key`` the element id.
+        caption: In an open graph, the node for people.
     """
 
     type: str
     key: Any
     properties: dict[str, Any]
+    labels: tuple[str, ...] = field(default=(), repr=False)
+    caption: str | None = field(default=None, repr=False, compare=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.key))
 
     def __str__(self) -> str:
-        return f"({self.type} {_key_text(self.key)})"
+        return f"({self.caption})" if self.caption else f"({self.type} {_key_text(self.key)})"
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +66,7 @@ class Edge(_Entity):
         target: The key of the node where it ends.
         properties: The properties that have a value.
         edge: The type's name in rows, such as ``Person:LIKES:Post``, if it is not ``type``.
+        id: In an open graph, its element id.
     """
 
     type: str
@@ -69,6 +74,7 @@ class Edge(_Entity):
     target: Any
     properties: dict[str, Any]
     edge: str | None = field(default=None, repr=False)
+    id: str | None = field(default=None, repr=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
@@ -93,6 +99,14 @@ class Path:
 
     def __str__(self) -> str:
         return " → ".join(_key_text(node.key) for node in self.nodes)
+
+
+@dataclass(frozen=True, slots=True)
+class Point:
+    """A point of Cypher: the id of its coordinate reference system, and two or three coordinates."""
+
+    srid: int
+    coordinates: tuple[float, ...]
 
 
 def _key_text(key: Any) -> str:
@@ -209,15 +223,23 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "$decimal": Decimal,
     "$bytes": base64.b64decode,
     "$float": lambda text: float(text.replace("Infinity", "inf")),
-    "$node": lambda json: Node(json["type"], _key(json["key"]), _properties(json)),
+    "$node": lambda json: Node(
+        json["type"],
+        _key(json["key"]),
+        _properties(json),
+        tuple(json.get("labels", ())),
+        json.get("caption"),
+    ),
     "$edge": lambda json: Edge(
         json["type"],
         _key(json.get("from")),
         _key(json.get("to")),
         _properties(json),
         json.get("edge"),
+        json.get("id"),
     ),
     "$path": _path,
+    "$point": lambda json: Point(json[0], tuple(map(decode, json[1:]))),
     "$map": lambda json: {name: decode(value) for name, value in json.items()},
 }
 

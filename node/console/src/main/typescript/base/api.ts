@@ -78,7 +78,7 @@ export interface Capacity {
     memoryBytes: number;
 }
 
-/** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. */
+/** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
 export interface Change {
     op: "insert" | "update" | "delete";
     type?: string;
@@ -88,6 +88,8 @@ export interface Change {
     to?: Json;
     before?: Record<string, Json>;
     data?: Record<string, Json>;
+    /** Only in an open graph */
+    entity?: ChangedEntity;
 }
 
 /** A request to change a branch. */
@@ -144,6 +146,16 @@ export interface ChangeSchema {
     ifVersion?: number;
     /** Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer. */
     allowDataLoss?: boolean;
+}
+
+/** A changed node or relationship of an open graph. */
+export interface ChangedEntity {
+    /** Names it for people. That of a relationship names its ends, as far as they are known. */
+    caption: string;
+    /** Of a node that existed */
+    labelsBefore?: string[];
+    /** Of a node that exists afterwards */
+    labels?: string[];
 }
 
 /** A row with the same key and other values in both results. */
@@ -281,7 +293,9 @@ export interface Conflict {
     id: string;
     /** The row. Repeat it in a resolution. */
     entity: string;
-    /** The kind of conflict */
+    /** In an open graph, the entity for people */
+    caption?: string;
+    /** `duplicate` has no resolution: its nodes must be unified */
     kind: string;
     property?: string;
     /** The state before both changes */
@@ -335,8 +349,8 @@ export interface CreateBranch {
 /** A request to create a graph. */
 export interface CreateGraph {
     name: string;
-    /** The text of a .pg file */
-    schema: string;
+    /** The text of a .pg file. Without it the graph is open: it takes any labels and properties. */
+    schema?: string;
     /** The file name in error messages. Default: the name with `.pg`. */
     file?: string;
 }
@@ -537,6 +551,8 @@ export interface FoundRow {
     /** The commit that wrote it */
     version: string;
     properties: Record<string, Json>;
+    /** Of a node of an open graph, whose `type` is the first of them */
+    labels?: string[];
 }
 
 /** The commit that readers of a branch see, compared with its newest commit. */
@@ -1189,6 +1205,8 @@ export interface QueryResult {
     /** The changes of a query that changed the graph, as one commit */
     written?: QueryWrites;
     statistics: Statistics;
+    /** About labels, types and properties that the query reads and an open graph lacks */
+    warnings?: string[];
 }
 
 /** The last line of a streamed result. */
@@ -1196,6 +1214,8 @@ export interface QuerySummary {
     truncated: boolean;
     written?: QueryWrites;
     statistics: Statistics;
+    /** About names that the query reads and an open graph lacks */
+    warnings?: string[];
 }
 
 /** What a query changed, as one commit. */
@@ -1459,6 +1479,8 @@ export interface Schema {
     version: number;
     /** In the schema language */
     text: string;
+    /** Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels. */
+    open: boolean;
     nodes: NodeType[];
     edges: EdgeType[];
     /** The number of nodes or edges by type */
@@ -1626,6 +1648,15 @@ export interface TokenPage {
 export interface UndeleteGraph {
     /** Default: the name that it had */
     name?: string;
+}
+
+/** A request to unify the duplicates of a merge. */
+export interface Unify {
+    /** The merged branch, which gets the commit */
+    from: string;
+    /** Default: `main` */
+    into?: string;
+    message?: string;
 }
 
 /** The versions of the node and its parts. */

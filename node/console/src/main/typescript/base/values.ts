@@ -1,4 +1,4 @@
-import type { Json, NodeType, Schema } from "./api";
+import type { Change, Json, NodeType, Schema } from "./api";
 /**
  * Values of query results. The node names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.
@@ -9,6 +9,8 @@ export interface NodeCell {
     key: Json;
     id: string;
     properties: Record<string, Json>;
+    /** Only in an open graph, where `type` is the first label and `key` the element id. */
+    labels?: string[];
 }
 
 export interface EdgeCell {
@@ -17,6 +19,8 @@ export interface EdgeCell {
     edge?: string;
     from?: Json;
     to?: Json;
+    /** Only in an open graph. */
+    id?: string;
     properties: Record<string, Json>;
 }
 
@@ -60,10 +64,11 @@ export function cell(value: Json | undefined): Cell {
         case "$map":
             return { kind: "map", members: content as Record<string, Json> };
         case "$decimal":
+        case "$integer":
         case "$float":
             return { kind: "number", text: String(content) };
         default:
-            return { kind: "other", text: String(content) };
+            return { kind: "other", text: Array.isArray(content) ? JSON.stringify(content) : String(content) };
     }
 }
 
@@ -140,9 +145,27 @@ export function caption(
     key: Json,
     properties?: Record<string, Json>,
 ): string {
-    const property = captionProperty(schema?.nodes.find((each) => each.name === type));
+    // the nodes of one label need not have the same properties
+    const property = schema?.open
+        ? [...CAPTIONS, "id", ...Object.keys(properties ?? {})].find((name) => typeof properties?.[name] === "string")
+        : captionProperty(schema?.nodes.find((each) => each.name === type));
     const value = property && properties ? properties[property] : undefined;
     return typeof value === "string" && value !== "" ? value : keyText(key);
+}
+
+/** Stands where the name of a property is expected. */
+export const LABELS = ":labels";
+
+/** An update of an open graph's node, with its labels among the properties if they change. */
+export function withLabels(change: Change): Change {
+    const { labels, labelsBefore } = change.entity ?? {};
+    return labels && labelsBefore && text(labels) !== text(labelsBefore)
+        ? {
+              ...change,
+              before: { [LABELS]: labelsBefore, ...change.before },
+              data: { [LABELS]: labels, ...change.data },
+          }
+        : change;
 }
 
 const HUES = 10;

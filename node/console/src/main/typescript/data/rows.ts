@@ -89,6 +89,9 @@ const endKey = (schema: Schema, type: string): string =>
 /** Where a column is in the query. */
 function place(schema: Schema, type: RowType, column: string): string {
     if (isEdge(type) && (column === "from" || column === "to")) {
+        if (schema.open) {
+            return `elementId(${column === "from" ? "a" : "b"})`;
+        }
         return column === "from" ? `a.${endKey(schema, type.from)}` : `b.${endKey(schema, type.to)}`;
     }
     return `n.${name(isEdge(type) ? propertyOf(column) : column)}`;

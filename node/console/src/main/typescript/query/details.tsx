@@ -5,13 +5,21 @@ import type { Change, Json, NodeChange, NodeType, Schema } from "../base/api";
 import { count } from "../base/format";
 import { useNodeHistory } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
-import { type NodeCell, hue, keyText, text } from "../base/values";
+import { type NodeCell, hue, keyText, text, withLabels } from "../base/values";
 import { Value } from "./cells";
 import { name, nodePattern } from "./names";
 import { ask } from "./run";
 
+/** The type of a node, or all its labels. */
+export const Labels = ({ node, schema }: { node: Pick<NodeCell, "type" | "labels">; schema: Schema | undefined }) =>
+    (node.labels ?? [node.type]).map((label) => (
+        <TypeName key={label} hue={hue(schema, label)}>
+            {label}
+        </TypeName>
+    ));
+
 export function Properties({ node, schema }: { node: NodeCell; schema: Schema | undefined }) {
-    const type: NodeType | undefined = schema?.nodes.find((each) => each.name === node.type);
+    const type: NodeType | undefined = schema?.nodes.find((each) => !schema.open && each.name === node.type);
     const names = [...new Set([...(type?.properties ?? []).map((each) => each.name), ...Object.keys(node.properties)])];
     return (
         <dl className="properties">
@@ -34,6 +42,8 @@ export interface Neighbours {
     number: number;
 }
 
+const FIRST_LABEL = "coalesce(labels(m)[0], 'Node')";
+
 /** Counts the relationships of a node by their type and the type at the other end. */
 export function useNeighbours(graph: string, at: string, schema: Schema | undefined, node: NodeCell) {
     const pattern = useMemo(() => schema && nodePattern(schema, node.type, node.key, "n"), [schema, node]);
@@ -44,7 +54,7 @@ export function useNeighbours(graph: string, at: string, schema: Schema | undefi
         queryFn: async ({ signal }): Promise<Neighbours[]> => {
             const counted = (arrow: string, outgoing: boolean) =>
                 `MATCH ${pattern!.cypher}${arrow}(m) ` +
-                `RETURN type(r) AS edge, labels(m)[0] AS type, ${outgoing} AS outgoing, count(*) AS number`;
+                `RETURN type(r) AS edge, ${FIRST_LABEL} AS type, ${outgoing} AS outgoing, count(*) AS number`;
             const rows = await ask(graph, `${counted("-[r]->", true)} UNION ALL ${counted("<-[r]-", false)}`, {
                 at,
                 parameters: pattern!.parameters,
@@ -64,9 +74,10 @@ export function useNeighbours(graph: string, at: string, schema: Schema | undefi
 export function neighbourQuery(schema: Schema, node: NodeCell, kind: Neighbours, limit: number) {
     const pattern = nodePattern(schema, node.type, node.key, "n")!;
     const arrow = kind.outgoing ? `-[r:${name(kind.edge)}]->` : `<-[r:${name(kind.edge)}]-`;
+    const other = schema.open ? `(m WHERE ${FIRST_LABEL} = $label)` : `(m:${name(kind.type)})`;
     return {
-        cypher: `MATCH ${pattern.cypher}${arrow}(m:${name(kind.type)}) RETURN n, r, m LIMIT ${limit}`,
-        parameters: pattern.parameters,
+        cypher: `MATCH ${pattern.cypher}${arrow}${other} RETURN n, r, m LIMIT ${limit}`,
+        parameters: schema.open ? { ...pattern.parameters, label: kind.type } : pattern.parameters,
     };
 }
 
@@ -108,7 +119,8 @@ export function Relationships({
 }
 
 /** The properties that a change gives another value. */
-function changed({ before, data }: Change): { property: string; from: Json; to: Json }[] {
+function changed(change: Change): { property: string; from: Json; to: Json }[] {
+    const { before, data } = withLabels(change);
     const names = new Set([...Object.keys(before ?? {}), ...Object.keys(data ?? {})]);
     return [...names]
         .map((property) => ({ property, from: before?.[property] ?? null, to: data?.[property] ?? null }))

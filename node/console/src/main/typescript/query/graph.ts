@@ -26,11 +26,18 @@ export const NODES_MAX = 50_000;
 
 export const nodeId = (type: string, key: Json): string => `${type}\u0000${keyText(key)}`;
 
+/** In an open graph the key alone identifies a node. */
+export const cellId = (node: NodeCell): string => nodeId(node.labels ? "" : node.type, node.key);
+
+/** The node types at the ends of a relationship, as {@link nodeId} wants them. */
+export const endTypes = (schema: Schema | undefined, edge: string): { from: string; to: string } | undefined =>
+    schema?.open ? { from: "", to: "" } : schema?.edges.find((each) => each.name === edge);
+
 export function graphOf(rows: Json[][], schema: Schema | undefined): DrawnGraph {
     const graph: DrawnGraph = { nodes: new Map(), edges: new Map() };
     const edges: EdgeCell[] = [];
     const addNode = (node: NodeCell) => {
-        const id = nodeId(node.type, node.key);
+        const id = cellId(node);
         if (!graph.nodes.has(id) && graph.nodes.size < NODES_MAX) {
             const text = caption(schema, node.type, node.key, node.properties);
             graph.nodes.set(id, { id, node, caption: text, hue: hue(schema, node.type) });
@@ -63,14 +70,14 @@ export function graphOf(rows: Json[][], schema: Schema | undefined): DrawnGraph 
 
 /** Adds a relationship if both of its nodes are in the result. */
 function addEdge(graph: DrawnGraph, schema: Schema | undefined, edge: EdgeCell): void {
-    const type = schema?.edges.find((each) => each.name === (edge.edge ?? edge.type));
+    const type = endTypes(schema, edge.edge ?? edge.type);
     if (!type || edge.from === undefined || edge.to === undefined) {
         return;
     }
     const from = nodeId(type.from, edge.from);
     const to = nodeId(type.to, edge.to);
     if (graph.nodes.has(from) && graph.nodes.has(to)) {
-        const id = `${edge.type}\u0000${from}\u0000${to}\u0000${JSON.stringify(edge.properties)}`;
+        const id = edge.id ?? `${edge.type}\u0000${from}\u0000${to}\u0000${JSON.stringify(edge.properties)}`;
         graph.edges.set(id, { id, type: edge.type, from, to });
     }
 }

@@ -22,6 +22,12 @@ export interface NodePattern {
  * @return undefined for a type without a key
  */
 export function nodePattern(schema: Schema, type: string, key: Json, variable: string): NodePattern | undefined {
+    if (schema.open) {
+        return {
+            cypher: `(${variable} WHERE elementId(${variable}) = $${variable}0)`,
+            parameters: { [`${variable}0`]: key },
+        };
+    }
     const known: NodeType | undefined = schema.nodes.find((each) => each.name === type);
     if (!known || known.key.length === 0) {
         return undefined;

@@ -2,11 +2,11 @@
 import { Suspense, lazy, useEffect, useMemo, useRef, useState } from "react";
 import { ArrowUpRight, X } from "lucide-react";
 import type { Json, Schema } from "../base/api";
-import { Link, Placeholder, TypeName } from "../base/parts";
+import { Link, Placeholder } from "../base/parts";
 import type { Result as Shown } from "../base/place";
-import { type NodeCell, caption, hue, keyText } from "../base/values";
-import { type Neighbours, NodeHistory, Properties, Relationships, neighbourQuery } from "./details";
-import { type DrawnGraph, graphOf, nodeId } from "./graph";
+import { type NodeCell, caption, keyText } from "../base/values";
+import { Labels, type Neighbours, NodeHistory, Properties, Relationships, neighbourQuery } from "./details";
+import { type DrawnGraph, cellId, graphOf } from "./graph";
 import { Plan } from "./plan";
 import type { Result } from "./result";
 import { ask } from "./run";
@@ -48,7 +48,7 @@ export function ResultBody(options: BodyOptions) {
         setChosen(null);
     }
     const [drawn, add] = useDrawn(options);
-    const selected = chosen && nodeId(chosen.type, chosen.key);
+    const selected = chosen && cellId(chosen);
     const header = result.header!;
     const expand = async (node: NodeCell, kind: Neighbours) => {
         const { cypher, parameters } = neighbourQuery(schema!, node, kind, NEIGHBOURS);
@@ -133,7 +133,7 @@ function Inspector({
     return (
         <aside className="inspector" aria-label="Node">
             <div className="row">
-                <TypeName hue={hue(schema, node.type)}>{node.type}</TypeName>
+                <Labels node={node} schema={schema} />
                 <span className="space" />
                 <Link
                     to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}

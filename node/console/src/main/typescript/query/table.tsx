@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { Json, QueryHeader, Schema } from "../base/api";
 import { type NodeCell, caption, cell, text } from "../base/values";
 import { Value } from "./cells";
-import { nodeId } from "./graph";
+import { cellId } from "./graph";
 
 const ROW = 29;
 const SPARE = 12;
@@ -83,7 +83,7 @@ export function Table({ header, rows, schema, selected, onNode }: TableOptions) 
         selected !== null &&
         row.some((value) => {
             const found = cell(value);
-            return found.kind === "node" && nodeId(found.node.type, found.node.key) === selected;
+            return found.kind === "node" && cellId(found.node) === selected;
         });
     return (
         <div

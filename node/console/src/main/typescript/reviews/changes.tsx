@@ -6,11 +6,11 @@ import { count } from "../base/format";
 import { graphPath, useSchema } from "../base/data";
 import { Button, Failure, Link, TypeName } from "../base/parts";
 import { newKey, request } from "../base/request";
-import { caption, hue, keyText, text } from "../base/values";
+import { LABELS, caption, hue, keyText, text, withLabels } from "../base/values";
 import { isSingleKey } from "../overlays";
 import { clipped } from "../views/diagram";
 import { ChangeDrawing } from "./drawing";
-import { parsed } from "./input";
+import { isTypable, parsed, parsedLike } from "./input";
 import { changedRows, differing } from "./neighbourhood";
 import { type EndName, useEndNames } from "./ends";
 
@@ -39,6 +39,12 @@ function correction(schema: Schema, change: Change, property: string, value: Jso
     return { op: "merge", type: change.type!, data: { ...key, [property]: value } };
 }
 
+/** The same in an open graph, whose rows cannot change a single property. */
+const assignment = (change: Change, property: string, value: Json) => ({
+    cypher: `MATCH ${change.edge ? "()-[e]->()" : "(e)"} WHERE elementId(e) = $id SET e[$property] = $value`,
+    parameters: { id: change.key ?? null, property, value },
+});
+
 interface EditOptions {
     graph: string;
     branch: string;
@@ -66,16 +72,17 @@ function EditableValue({ graph, branch, schema, change, property, onCommitted }:
         );
     }
     const save = async () => {
-        const next = parsed(schema, change.edge ?? change.type ?? "", property, typed);
-        const name = change.edge ?? `${change.type} ${keyText(change.key ?? null)}`;
+        const next = schema.open
+            ? parsedLike(value ?? change.before?.[property], typed)
+            : parsed(schema, change.edge ?? change.type ?? "", property, typed);
+        const name = change.entity?.caption ?? change.edge ?? `${change.type} ${keyText(change.key ?? null)}`;
+        const message = `Review: ${property} of ${name}`;
         try {
-            await request("POST", `${graphPath(graph)}/mutate`, {
+            await request("POST", `${graphPath(graph)}/${schema.open ? "query" : "mutate"}`, {
                 key: newKey(),
-                body: {
-                    on: branch,
-                    message: `Review: ${property} of ${name}`,
-                    ops: [correction(schema, change, property, next)],
-                },
+                body: schema.open
+                    ? { at: branch, message, ...assignment(change, property, next) }
+                    : { on: branch, message, ops: [correction(schema, change, property, next)] },
             });
             setTyped(null);
             onCommitted();
@@ -124,7 +131,9 @@ function ChangeRows({
     const { sign, tone, word } = signs[change.op];
     const properties = change.op === "update" ? differing(change.before, change.data) : [];
     const type = change.type ?? "";
-    const edge = (
+    const edge = change.entity ? (
+        change.entity.caption
+    ) : (
         <>
             <span className="edge">{change.edge}</span> {clipped(endName(change, "from"))} →{" "}
             {clipped(endName(change, "to"))}
@@ -196,7 +205,9 @@ function ChangeRows({
                 <code className="muted ellipsis">{property}</code>
                 <span className="values">
                     <code className="faint">{text(change.before?.[property])} →</code>{" "}
-                    {mayWrite && !isKey(property) ? (
+                    {mayWrite &&
+                    !isKey(property) &&
+                    (!schema.open || (property !== LABELS && isTypable(change.data?.[property]))) ? (
                         <EditableValue
                             graph={graph}
                             branch={from}
@@ -312,7 +323,7 @@ export function ChangeSection({
                 )}
             </h2>
             <div className="changes">
-                {grouped(changes).map((group) =>
+                {grouped(changes.map(withLabels)).map((group) =>
                     group.length === 1 ? (
                         rows(group[0]!)
                     ) : (

@@ -2,13 +2,14 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { CircleCheck, PenLine } from "lucide-react";
 import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "../base/api";
-import { useNode } from "../base/data";
+import { graphPath, useNode } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
+import { newKey, request } from "../base/request";
 import { caption, hue, text } from "../base/values";
 import { isSingleKey } from "../overlays";
 import { type Take, decide } from "./data";
-import { parsed } from "./input";
+import { parsed, parsedLike } from "./input";
 import { differing } from "./neighbourhood";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
@@ -125,9 +126,9 @@ function OpenConflict({
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const [type, key] = entity(conflict);
-    const isNode = schema?.nodes.some((each) => each.name === type) ?? false;
+    const isNode = schema?.nodes.some((each) => !schema.open && each.name === type) ?? false;
     const node = useNode(graph, type, key, branches.into, isNode).data?.node;
-    const name = node && caption(schema, type, key, node.properties);
+    const name = conflict.caption ?? (node && caption(schema, type, key, node.properties));
 
     const resolve = async () => {
         if (take === null || busy) {
@@ -140,7 +141,13 @@ function OpenConflict({
                     graph,
                     id,
                     item,
-                    take === "value" ? { value: parsed(schema, type, conflict.property, typed) } : { take },
+                    take !== "value"
+                        ? { take }
+                        : {
+                              value: schema?.open
+                                  ? parsedLike(conflict.ours.value ?? conflict.theirs.value, typed)
+                                  : parsed(schema, type, conflict.property, typed),
+                          },
                 ),
             );
             next();
@@ -175,7 +182,7 @@ function OpenConflict({
                 <span className={`type ${hue(schema, type)}`}>
                     <b>{name ?? `${type} ${key}`}</b>
                 </span>
-                {name && (
+                {name && !conflict.caption && (
                     <span className="faint">
                         {type} {key}
                     </span>
@@ -234,6 +241,42 @@ function OpenConflict({
     );
 }
 
+/** Two nodes with the same unique values. No side can be chosen: a commit on the branch makes them one. */
+function Duplicate({ item: { conflict }, graph, branches, deciding }: ConflictOptions & { item: ReviewConflict }) {
+    const [error, setError] = useState<Error | null>(null);
+    const [busy, setBusy] = useState(false);
+    const unify = () => {
+        setBusy(true);
+        deciding(() => request("POST", `${graphPath(graph)}/merge/unify`, { key: newKey(), body: branches }))
+            .catch(setError)
+            .finally(() => setBusy(false));
+    };
+    return (
+        <div className="conflict" aria-label={`Conflict ${conflict.id}`} role="group">
+            <header>
+                <b>{conflict.caption}</b>
+                <span className="faint">duplicate</span>
+            </header>
+            <div className="sides">
+                {(["ours", "theirs"] as const).map((side) => (
+                    <button key={side} type="button" disabled>
+                        <span className="side-name">{side === "ours" ? branches.into : branches.from}</span>
+                        <span className="side-value">{shown(conflict, conflict[side].value)}</span>
+                    </button>
+                ))}
+            </div>
+            <footer>
+                <span className="muted">{conflict.problem}</span>
+                <span className="space" />
+                <Button small primary disabled={busy} onClick={unify}>
+                    Unify all duplicates
+                </Button>
+            </footer>
+            {error && <Failure error={error} />}
+        </div>
+    );
+}
+
 function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => void }) {
     const { conflict, decision } = item;
     const value = decision && (decision.take === "value" ? decision.value : conflict[decision.take].value);
@@ -241,7 +284,7 @@ function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => voi
         <button type="button" className="decided" data-row onClick={open}>
             {decision ? <CircleCheck className="added" aria-label="resolved" /> : <span className="dot" />}
             <span className="ellipsis">
-                {entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
+                {conflict.caption ?? entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
             </span>
             <span className="space" />
             {decision ? <code>{outcome(conflict, value)}</code> : <span className="changed">open</span>}
@@ -287,7 +330,9 @@ export function ConflictSection({
                 )}
             </h2>
             {conflicts.map((each) =>
-                each === current ? (
+                each === current && each.conflict.kind === "duplicate" ? (
+                    <Duplicate key={each.conflict.id} item={each} {...options} />
+                ) : each === current ? (
                     <OpenConflict
                         key={`${each.conflict.id} ${each.conflict.digest}`}
                         item={each}

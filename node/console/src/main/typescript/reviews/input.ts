@@ -7,10 +7,21 @@ const AS_TEXT = /^(String|Uuid|Enum|Date|DateTime|Decimal|U64|Blob)/;
 export function parsed(schema: Schema | undefined, type: string, property: string | undefined, typed: string): Json {
     const known = [...(schema?.nodes ?? []), ...(schema?.edges ?? [])].find((each) => each.name === type);
     const valueType = known?.properties.find((each) => each.name === property)?.type ?? "String";
+    return read(typed, AS_TEXT.test(valueType));
+}
+
+/** The same in an open graph, where the present value has the type. */
+export const parsedLike = (present: Json | undefined, typed: string): Json => read(typed, typeof present === "string");
+
+/** Whether the text of an open graph's value tells its type. That of a date does not. */
+export const isTypable = (value: Json | undefined): boolean =>
+    Array.isArray(value) ? value.every(isTypable) : value === null || typeof value !== "object";
+
+function read(typed: string, isText: boolean): Json {
     if (typed === "") {
         return null;
     }
-    if (AS_TEXT.test(valueType)) {
+    if (isText) {
         return typed;
     }
     try {

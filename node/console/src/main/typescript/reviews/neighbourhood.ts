@@ -4,7 +4,7 @@ import { type Point, arrange, separate } from "../base/forces";
 import { graphPath } from "../base/data";
 import { Problem, lineGroups, send } from "../base/request";
 import { type EdgeCell, type NodeCell, caption, cell, keyText, marked } from "../base/values";
-import { nodeId } from "../query/graph";
+import { endTypes, nodeId } from "../query/graph";
 import { name } from "../query/names";
 
 export type State = "added" | "changed" | "removed" | "same";
@@ -77,6 +77,10 @@ const PLAIN_KEY = /^(String|Uuid|enum|[IU]32|I64|Bool)/i;
 
 /** One query for nodes of several types, which are found by their keys. */
 function byKeys(schema: Schema, keys: Map<string, Json[]>, then: string) {
+    if (schema.open) {
+        const cypher = keys.size > 0 ? `MATCH (n) WHERE elementId(n) IN $ids ${then}` : "";
+        return { cypher, parameters: { ids: [...keys.values()].flat() } };
+    }
     const parameters: Record<string, Json> = {};
     const parts = [...keys].flatMap(([type, values], index) => {
         const known: NodeType | undefined = schema.nodes.find((each) => each.name === type);
@@ -107,7 +111,7 @@ class Collection {
 
     /** @param state undefined if the node is only known as the end of a relationship */
     node(type: string, key: Json, values: Record<string, Json> | undefined, state?: State, properties: string[] = []) {
-        const id = nodeId(type, key);
+        const id = nodeId(this.schema.open ? "" : type, key);
         const earlier = this.nodes.get(id);
         if (!earlier && this.nodes.size === NODES_MAX) {
             this.partial = true;
@@ -118,6 +122,7 @@ class Collection {
             ...{ x: 0, y: 0 },
         };
         if (values) {
+            node.type = type;
             node.caption = caption(this.schema, type, key, values);
         }
         if (state && !node.known) {
@@ -127,11 +132,12 @@ class Collection {
     }
 
     edge(edge: EdgeCell, state: State) {
-        const type = this.schema.edges.find((each) => each.name === (edge.edge ?? edge.type));
+        const type = endTypes(this.schema, edge.edge ?? edge.type);
+        const key = this.schema.edges.find((each) => each.name === (edge.edge ?? edge.type))?.key ?? [];
         if (type && edge.from !== undefined && edge.to !== undefined) {
             const from = nodeId(type.from, edge.from);
             const to = nodeId(type.to, edge.to);
-            const id = JSON.stringify([edge.type, from, to, type.key.map((key) => edge.properties[key])]);
+            const id = edge.id ?? JSON.stringify([edge.type, from, to, key.map((each) => edge.properties[each])]);
             if (!this.edges.has(id)) {
                 this.edges.set(id, { id, type: edge.type, from, to, state });
             }
@@ -145,7 +151,10 @@ class Collection {
             return;
         }
         const ends = this.schema.edges.find((each) => each.name === edge);
-        if (ends) {
+        if (this.schema.open) {
+            [from, to].forEach((end) => this.node("Node", end, undefined));
+            this.edge({ type: edge!, id: keyText(key), from, to, properties: data ?? before ?? {} }, state);
+        } else if (ends) {
             this.node(ends.from, from, undefined);
             this.node(ends.to, to, undefined);
             this.edge(

@@ -7,7 +7,7 @@ import type { Place } from "../base/place";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
 import { Page } from "../frame";
 import { Value } from "../query/cells";
-import { type Neighbours, NodeHistory, Properties, neighbourQuery, useNeighbours } from "../query/details";
+import { Labels, type Neighbours, NodeHistory, Properties, neighbourQuery, useNeighbours } from "../query/details";
 import { ask } from "../query/run";
 
 type NodePlace = Extract<Place, { view: "node" }>;
@@ -130,7 +130,7 @@ export function NodeView({ place }: { place: NodePlace }) {
             title={title}
             crumbs={
                 <>
-                    <TypeName hue={hue(schema, type)}>{type}</TypeName>
+                    <Labels node={{ ...found.data?.node, type }} schema={schema} />
                     <span className="mono muted">{key}</span>
                 </>
             }

@@ -227,6 +227,14 @@ public final class GraphClient {
         return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
     }
 
+    /**
+     * Unifies the first duplicates of a merge, with a commit on the merged branch. Without counts,
+     * there were none.
+     */
+    public WriteResult unify(History.Unify unify) {
+        return transport.post(path("/merge/unify"), unify, null, WriteResult.class);
+    }
+
     /** Fails with {@code merge_conflict}, which lists the conflicts that need a resolution. */
     public WriteResult merge(History.Merge merge) {
         return transport.post(path("/merge"), merge, null, WriteResult.class);
@@ -433,5 +441,18 @@ public final class GraphClient {
 
     private String path(String rest) {
         return Paths.graph(graph, rest).toString();
+    }
+
+    /**
+     * The schema with the number of rows of each type, and for an open graph with what its entities
+     * look like.
+     */
+    public Schema countedSchema(Optional<String> at) {
+        return transport.get(
+                Paths.graph(graph, "/schema")
+                        .with("at", at)
+                        .with("counts", Optional.of(true))
+                        .toString(),
+                Schema.class);
     }
 }

@@ -26,12 +26,21 @@ public final class Graphs {
         return create(name, schema, name + ".pg", null);
     }
 
+    /** Creates an open graph, which takes any labels and properties. */
+    public Graph create(String name) {
+        return transport.post(
+                "/v1/graphs",
+                new Graph.CreateGraph(name, Optional.empty(), Optional.empty()),
+                null,
+                Graph.class);
+    }
+
     /**
      * @param file the file name in error messages
      * @param key the idempotency key; generated when null
      */
     public Graph create(String name, String schema, String file, @Nullable String key) {
-        var body = new Graph.CreateGraph(name, schema, Optional.of(file));
+        var body = new Graph.CreateGraph(name, Optional.of(schema), Optional.of(file));
         return transport.post("/v1/graphs", body, key, Graph.class);
     }
 

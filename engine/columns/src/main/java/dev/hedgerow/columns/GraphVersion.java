@@ -1,14 +1,18 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +73,15 @@ public final class GraphVersion {
     /** The values of a node's key as queries see them, or its generated id. */
     public List<Object> nodeKey(long node) {
         return data instanceof TablesGraph typed ? typed.key(node) : List.of(data.nodeId(node));
+    }
+
+    /** A node of an open graph as its row. */
+    public OpenRow openNode(long node) {
+        return new OpenRow(
+                UUID.fromString(data.nodeId(node)),
+                List.copyOf(data.labels(node)),
+                ((OpenGraph) data).identity(node),
+                OpenValueMapper.typed(data.nodeProperties(node)));
     }
 
     /** The values that tell a relationship from parallel ones; empty when there are none. */

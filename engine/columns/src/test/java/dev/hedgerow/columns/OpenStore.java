@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.TestEngine.Table;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
@@ -27,10 +28,22 @@ import org.jspecify.annotations.Nullable;
 public record OpenStore(Store store, Graph graph, GraphVersions versions, Environment environment) {
     /** Creates a graph with the rules of a schema, which follow its word {@code open}. */
     public static OpenStore create(Store store, GraphVersions versions, String name, String rules) {
+        return create(store, versions, name, rules, LoadRequest.Limits.temporary());
+    }
+
+    /**
+     * @param limits decide which merges are bulk loads
+     */
+    public static OpenStore create(
+            Store store,
+            GraphVersions versions,
+            String name,
+            String rules,
+            LoadRequest.Limits limits) {
         Environment environment = Environment.system();
         return new OpenStore(
                 store,
-                new Graphs(store, environment)
+                new Graphs(store, environment, limits)
                         .create(
                                 new CreateGraph(
                                         "default", name, Schemas.OPEN + rules, "open.pg", "ann")),

@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
@@ -375,5 +376,15 @@ public final class Queries {
     public void drop(GraphId graph) {
         releases.drop(graph);
         versions.drop(graph);
+    }
+
+    /** What the entities of an open graph look like to readers of an address. */
+    public ObservedSchema observe(Graph graph, ViewAddress at, String owner, Duration timeout) {
+        GraphVersion version =
+                releases.read(
+                        graph,
+                        at,
+                        address -> versions.get(graph, address, clock.deadline(timeout)));
+        return admit(owner, timeout, account -> ObservedSchema.of(version.data(), account));
     }
 }

@@ -25,7 +25,6 @@ import dev.hedgerow.graph.MergeOutcome.UpToDate;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -415,7 +414,7 @@ class MergeModelTest {
             }
             story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
             var request =
-                    new RestoreRequest(
+                    new MergeRequest.Restore(
                             branch,
                             new ViewAddress.AtCommit(earlier.commit()),
                             Optional.empty(),

@@ -403,12 +403,12 @@ public final class Graph {
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
      *     LOCKED; TOKEN_REUSED
      */
-    public WriteOutcome restore(RestoreRequest request, MergeRequest.Progress progress) {
+    public WriteOutcome restore(MergeRequest.Restore request, MergeRequest.Progress progress) {
         return restoration.restore(request, progress);
     }
 
     /** Previews a restore. Writes nothing. */
-    public LoadRequest.Preview previewRestore(RestoreRequest request) {
+    public LoadRequest.Preview previewRestore(MergeRequest.Restore request) {
         return restoration.preview(request);
     }
 

@@ -1,5 +1,8 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.OpenRow;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest of the three values; a {@link MergeRequest.Resolution.Decision} applies while it
  *     stays the same
  * @param problem one sentence for people
+ * @param row in an open graph, the entity as ours has it, or else theirs
  */
 public record MergeConflict(
         String id,
@@ -25,7 +29,8 @@ public record MergeConflict(
         Side ours,
         Side theirs,
         String digest,
-        String problem) {
+        String problem,
+        Optional<OpenRow> row) {
     /** The maximum number of conflicts that a merge or one page of a preview lists. */
     public static final int LISTED_MAX = 1_000;
 
@@ -63,6 +68,20 @@ public record MergeConflict(
 
         public Side with(Optional<Commit> origin) {
             return new Side(value, origin);
+        }
+    }
+
+    /**
+     * Refuses a resolution of a duplicate, whose id names two nodes.
+     *
+     * @throws HedgerowException INVALID_REQUEST
+     */
+    public static void requireResolvable(String id) {
+        if (id.matches("Node\\[[0-9a-f-]{36}]=Node\\[[0-9a-f-]{36}]")) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "No side can be chosen for the duplicate %s: unify the nodes with 'hedgerow unify', or change one of them"
+                            .formatted(id));
         }
     }
 }

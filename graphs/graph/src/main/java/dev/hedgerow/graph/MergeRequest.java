@@ -152,4 +152,24 @@ public record MergeRequest(
          */
         record Decision(String digest, Choice choice) implements Resolution {}
     }
+
+    /**
+     * A request to restore the nodes and edges that a branch had earlier, as one commit.
+     *
+     * @param at a commit or time in the history of the branch
+     * @param ifHead the restore is refused unless this is the newest commit of the branch
+     * @param message at most 4,096 characters; empty for a default message
+     */
+    public record Restore(
+            String branch,
+            ViewAddress at,
+            Optional<CommitTimestamp> ifHead,
+            String message,
+            String actor,
+            Optional<IdempotencyKey> idempotencyKey) {
+        /** A restore without conditions. */
+        public static Restore of(String branch, ViewAddress at, String actor) {
+            return new Restore(branch, at, Optional.empty(), "", actor, Optional.empty());
+        }
+    }
 }

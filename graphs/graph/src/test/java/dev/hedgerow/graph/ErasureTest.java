@@ -277,7 +277,7 @@ final class ErasureTest {
                             _ -> {
                                 if (restores.getAndIncrement() == 0) {
                                     var request =
-                                            new RestoreRequest(
+                                            new MergeRequest.Restore(
                                                     Branch.MAIN,
                                                     new ViewAddress.AtCommit(first),
                                                     Optional.empty(),

@@ -50,11 +50,11 @@ class RestoreTest {
                 new LoadRequest.Limits(folder, -1, 2_000));
     }
 
-    private static RestoreRequest to(String branch, CommitTimestamp commit) {
-        return RestoreRequest.of(branch, new ViewAddress.AtCommit(commit), "ann");
+    private static MergeRequest.Restore to(String branch, CommitTimestamp commit) {
+        return MergeRequest.Restore.of(branch, new ViewAddress.AtCommit(commit), "ann");
     }
 
-    private static Committed restore(TestGraph test, RestoreRequest request) {
+    private static Committed restore(TestGraph test, MergeRequest.Restore request) {
         return test.graph.restore(request, _ -> {}).orThrow();
     }
 
@@ -297,9 +297,9 @@ class RestoreTest {
         }
     }
 
-    private static RestoreRequest request(
+    private static MergeRequest.Restore request(
             ViewAddress at, @Nullable CommitTimestamp head, IdempotencyKey key) {
-        return new RestoreRequest(
+        return new MergeRequest.Restore(
                 Branch.MAIN, at, Optional.ofNullable(head), "", "ann", Optional.of(key));
     }
 }

@@ -242,7 +242,7 @@ class SeveralEndsModelTest {
                 exportLoadsTheSameFacts(test, folder.resolve("copy" + play));
                 test.graph
                         .restore(
-                                RestoreRequest.of(
+                                MergeRequest.Restore.of(
                                         Branch.MAIN, new ViewAddress.AtCommit(commit), "ann"),
                                 _ -> {})
                         .orThrow();

@@ -119,7 +119,7 @@ public record OpenRow(
     }
 
     /** The present values of the identity, in a canonical text. */
-    private String identityText() {
+    public String identityText() {
         var text = new StringBuilder();
         for (String part : identity) {
             String name = part.substring(Math.min(1, part.length()));
@@ -229,10 +229,15 @@ public record OpenRow(
         return naming;
     }
 
+    /** The relationship type or the first label, or else {@link #NODE}. */
+    public String type() {
+        return labels.isEmpty() ? NODE : labels.getFirst();
+    }
+
     /** The row for people: {@code Entity {name: "Ada"}}. */
     public String caption() {
         Map<String, Object> naming = naming();
-        String label = labels.isEmpty() ? NODE : labels.getFirst();
+        String label = type();
         return naming.isEmpty()
                 ? label + " " + id
                 : label

@@ -34,6 +34,7 @@ public final class FindResult {
      * the keys of its ends.
      *
      * @param version the commit that wrote it
+     * @param labels of a node of an open graph, whose {@code type} is the first of them
      */
     @SchemaName("FoundRow")
     public record Row(
@@ -44,7 +45,8 @@ public final class FindResult {
             @JsonInclude @Nullable Object key,
             Optional<String> id,
             String version,
-            Map<String, @Nullable Object> properties) {}
+            Map<String, @Nullable Object> properties,
+            Optional<List<String>> labels) {}
 
     /**
      * A search by property values.

@@ -33,12 +33,13 @@ public record Graph(
     /**
      * A request to create a graph.
      *
-     * @param schema the text of a .pg file
+     * @param schema the text of a .pg file. Without it the graph is open: it takes any labels and
+     *     properties.
      * @param file the file name in error messages. Default: the name with {@code .pg}.
      */
     public record CreateGraph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
-            String schema,
+            Optional<String> schema,
             Optional<String> file) {}
 
     /** The new name of a graph. */

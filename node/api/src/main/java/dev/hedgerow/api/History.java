@@ -103,7 +103,10 @@ public final class History {
 
     /**
      * A changed row: {@code data} has the new values and {@code before} the old ones. The feed has
-     * no {@code before}.
+     * no {@code before}. In an open graph they have the properties, {@code type} is the first
+     * label, and {@code key} is the element id.
+     *
+     * @param entity only in an open graph
      */
     public record Change(
             @Constraint(oneOf = {"insert", "update", "delete"}) String op,
@@ -113,7 +116,29 @@ public final class History {
             @Nullable Object from,
             @Nullable Object to,
             Optional<Map<String, @Nullable Object>> before,
-            Optional<Map<String, @Nullable Object>> data) {}
+            Optional<Map<String, @Nullable Object>> data,
+            Optional<ChangedEntity> entity) {}
+
+    /**
+     * A changed node or relationship of an open graph.
+     *
+     * @param caption names it for people. That of a relationship names its ends, as far as they are
+     *     known.
+     * @param labelsBefore of a node that existed
+     * @param labels of a node that exists afterwards
+     */
+    public record ChangedEntity(
+            @Constraint(examples = "Person {name: \"Ada\"}") String caption,
+            Optional<List<String>> labelsBefore,
+            Optional<List<String>> labels) {}
+
+    /**
+     * A request to unify the duplicates of a merge.
+     *
+     * @param from the merged branch, which gets the commit
+     * @param into default: {@code main}
+     */
+    public record Unify(String from, Optional<String> into, Optional<String> message) {}
 
     /**
      * The difference between two views.
@@ -166,7 +191,8 @@ public final class History {
      *
      * @param id the id of the conflict: the row, and the property after a dot
      * @param entity the row. Repeat it in a resolution.
-     * @param kind the kind of conflict
+     * @param caption in an open graph, the entity for people
+     * @param kind {@code duplicate} has no resolution: its nodes must be unified
      * @param base the state before both changes
      * @param ours the branch that gets the merge
      * @param theirs the merged branch
@@ -175,7 +201,8 @@ public final class History {
     public record Conflict(
             String id,
             @Constraint(examples = "Airport ABE") String entity,
-            @Constraint(examples = {"property", "deleted-and-changed"}) String kind,
+            Optional<String> caption,
+            @Constraint(examples = {"property", "deleted-and-changed", "duplicate"}) String kind,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String property,
             Side base,
             Side ours,

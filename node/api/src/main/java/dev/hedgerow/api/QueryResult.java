@@ -81,12 +81,21 @@ public record QueryResult(
      */
     public record Statistics(long rows, double executeMs, double totalMs) {}
 
-    /** A node in a cell. */
+    /**
+     * A node in a cell.
+     *
+     * @param type in an open graph its first label, or {@code Node}
+     * @param key in an open graph its element id
+     * @param labels only in an open graph
+     * @param caption only in an open graph: the node for people
+     */
     public record NodeCell(
             String type,
             @JsonInclude @Nullable Object key,
             String id,
-            Map<String, @Nullable Object> properties) {}
+            Map<String, @Nullable Object> properties,
+            Optional<List<String>> labels,
+            Optional<String> caption) {}
 
     /**
      * An edge in a cell, with the keys of its ends where they are known.
@@ -94,13 +103,15 @@ public record QueryResult(
      * @param type the relationship type
      * @param edge the type's name in rows, such as {@code Person:LIKES:Post}, if it is not {@code
      *     type}
+     * @param id only in an open graph: its element id
      */
     public record EdgeCell(
             String type,
             Optional<String> edge,
             Optional<Object> from,
             Optional<Object> to,
-            Map<String, @Nullable Object> properties) {}
+            Map<String, @Nullable Object> properties,
+            Optional<String> id) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}

@@ -13,6 +13,9 @@ import java.util.Optional;
  * A graph's schema at a commit.
  *
  * @param text in the schema language
+ * @param open whether the graph takes any labels and properties. Then {@code nodes} and {@code
+ *     edges} are what its entities look like, if {@code counts} was requested: each label, and each
+ *     relationship type between two first labels.
  * @param counts the number of nodes or edges by type
  */
 public record Schema(
@@ -21,6 +24,7 @@ public record Schema(
         String commit,
         long version,
         String text,
+        boolean open,
         List<NodeType> nodes,
         List<EdgeType> edges,
         Optional<Map<String, Long>> counts) {

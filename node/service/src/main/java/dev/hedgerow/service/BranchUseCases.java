@@ -6,7 +6,6 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -270,8 +269,8 @@ public final class BranchUseCases {
                         principal, () -> open.previewRestore(request(principal, restore))));
     }
 
-    private RestoreRequest request(Principal principal, Restore restore) {
-        return new RestoreRequest(
+    private MergeRequest.Restore request(Principal principal, Restore restore) {
+        return new MergeRequest.Restore(
                 restore.branch(),
                 restore.address(),
                 restore.ifHead(),

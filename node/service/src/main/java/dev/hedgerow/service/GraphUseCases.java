@@ -25,6 +25,7 @@ import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -384,6 +385,7 @@ public final class GraphUseCases {
         for (EdgeType type : schema.edges()) {
             counts.put(type.name(), view.count(type));
         }
+        counts.remove(OpenRow.RETIRED);
         return counts;
     }
 

@@ -2,6 +2,7 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -339,6 +340,7 @@ public final class ReviewUseCases {
             String id,
             List<DecisionRequest> decisions,
             Optional<String> key) {
+        decisions.forEach(each -> MergeConflict.requireResolvable(each.conflict()));
         return change(
                 principal,
                 graph,

@@ -3,14 +3,17 @@ package dev.hedgerow.service;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
@@ -22,18 +25,24 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.Queries.WriteAttempt;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.review.Unification;
 import dev.hedgerow.service.search.MatchingRowSearch;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads and writes rows in the store. */
 public final class RowUseCases {
@@ -235,7 +244,8 @@ public final class RowUseCases {
         var entity = new EntityKey.NodeKey(type, key);
         try (GraphView view = released(open, at)) {
             Node node =
-                    view.node(entity)
+                    view.node(stored(view.schema(), entity))
+                            .filter(found -> isOf(type, found))
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.ENTITY_NOT_FOUND,
@@ -243,6 +253,113 @@ public final class RowUseCases {
                                                     .formatted(entity, open.entry().name(), at)));
             return new NodeAt(open.entry().name(), view.commit(), node);
         }
+    }
+
+    /** In an open graph, a label can stand where the type is expected. */
+    private static EntityKey.NodeKey stored(Schema schema, EntityKey.NodeKey node) {
+        return schema.isOpen() ? new EntityKey.NodeKey(OpenRow.NODE, node.key()) : node;
+    }
+
+    private static boolean isOf(String type, Node node) {
+        return !OpenRow.isOpen(node.type())
+                || type.equals(OpenRow.NODE)
+                || OpenRow.of(node.values()).labels().contains(type);
+    }
+
+    /**
+     * The captions of the nodes at the ends of an open graph's changed relationships, by id, from
+     * the first view that has them.
+     */
+    public Map<Object, String> ends(
+            Principal principal, String graph, List<Change> changes, List<CommitTimestamp> views) {
+        var missing = new HashSet<EntityKey.NodeKey>();
+        for (Change each : changes) {
+            if (each instanceof Change.OfEdge change) {
+                change.after()
+                        .or(change::before)
+                        .filter(edge -> OpenRow.isOpen(edge.type()))
+                        .ifPresent(edge -> missing.addAll(List.of(edge.source(), edge.target())));
+            }
+        }
+        var captions = new HashMap<Object, String>();
+        for (CommitTimestamp commit : missing.isEmpty() ? List.<CommitTimestamp>of() : views) {
+            Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+            try (GraphView view = open.view(new ViewAddress.AtCommit(commit))) {
+                missing.forEach(key ->
+                        captions.computeIfAbsent(
+                                key.key().getFirst(),
+                                _ ->
+                                        view.node(key)
+                                                .map(node -> OpenRow.of(node.values()).caption())
+                                                .orElse(null)));
+            }
+        }
+        return captions;
+    }
+
+    /** A request to unify the duplicates of a merge. */
+    public record Unify(String from, String into, Optional<String> message, Optional<String> key) {}
+
+    /**
+     * Gives the nodes of a branch the ids of their duplicates in the target branch, with one commit
+     * on the former. It takes a limited number, so callers repeat it until it changes nothing.
+     *
+     * @throws HedgerowException PRECONDITION_FAILED if the branch gets a commit meanwhile
+     */
+    public NamedResult unify(Principal principal, String graph, Unify unify) {
+        Graph open = authorizer.commit(principal, "unify duplicates", graph, unify.from());
+        String act = "unify with " + unify.into();
+        Optional<IdempotencyKey> key = idempotency(principal, unify.key());
+        WriteOutcome.Committed outcome =
+                key.flatMap(each -> open.replay(each, unify.from(), act))
+                        .orElseGet(() ->
+                                serviceDependencies.charged(
+                                        principal,
+                                        () -> {
+                                            Unification found =
+                                                    Unification.of(
+                                                            open,
+                                                            MergeRequest.of(
+                                                                    unify.from(),
+                                                                    unify.into(),
+                                                                    principal.actor()));
+                                            String message =
+                                                    unify.message()
+                                                            .orElse(
+                                                                    "Unify duplicates with "
+                                                                            + unify.into());
+                                            return found.rows().isEmpty()
+                                                    ? new WriteOutcome.Committed(
+                                                            found.head(), Counts.NONE, false)
+                                                    : open.write(
+                                                                    new WriteRequest(
+                                                                                    unify.from(),
+                                                                                    found.rows(),
+                                                                                    Optional.of(
+                                                                                            found
+                                                                                                    .head()),
+                                                                                    message,
+                                                                                    principal
+                                                                                            .actor(),
+                                                                                    key)
+                                                                            .computedBy(
+                                                                                    new Statement(
+                                                                                            act,
+                                                                                            new Statement
+                                                                                                    .ReadSet(
+                                                                                                    found
+                                                                                                            .head(),
+                                                                                                    Set
+                                                                                                            .of(),
+                                                                                                    List
+                                                                                                            .of(),
+                                                                                                    List
+                                                                                                            .of(),
+                                                                                                    List
+                                                                                                            .of()))))
+                                                            .orThrow();
+                                        }));
+        return new NamedResult(open.entry().name(), unify.from(), outcome);
     }
 
     /** The changes of one node, with the name of its graph. */
@@ -263,8 +380,21 @@ public final class RowUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
         List<Commit.NodeChange> changes =
                 serviceDependencies.charged(
-                        principal, () -> open.history(branch, node, before, limit));
-        if (changes.isEmpty() && before.isEmpty()) {
+                        principal,
+                        () ->
+                                open.history(
+                                        branch,
+                                        stored(open.schema(Branch.MAIN), node),
+                                        before,
+                                        limit));
+        boolean isKnown =
+                changes.stream()
+                        .map(each -> (Change.OfNode) each.change())
+                        .flatMap(each ->
+                                Stream.concat(each.before().stream(), each.after().stream()))
+                        .anyMatch(each -> isOf(node.type(), each));
+        if (before.isEmpty()
+                && (changes.isEmpty() || (!isKnown && open.schema(Branch.MAIN).isOpen()))) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
                     "There is no node %s in %s@%s, and there was none; only nodes have a history"

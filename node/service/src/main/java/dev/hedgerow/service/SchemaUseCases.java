@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -67,13 +68,15 @@ public final class SchemaUseCases {
      * A schema at a view.
      *
      * @param counts nodes or edges by the name of their type; empty if they were not requested
+     * @param observed for an open graph, if counts were requested
      */
     public record SchemaAt(
             Graph graph,
             String branch,
             CommitTimestamp commit,
             Schema schema,
-            Optional<Map<String, Long>> counts) {}
+            Optional<Map<String, Long>> counts,
+            Optional<ObservedSchema> observed) {}
 
     /**
      * A new schema for a branch.
@@ -150,6 +153,12 @@ public final class SchemaUseCases {
                                             open,
                                             at,
                                             view))
+                            : Optional.empty(),
+                    counts && view.schema().isOpen()
+                            ? Optional.of(
+                                    serviceDependencies
+                                            .queries()
+                                            .observe(open, at, principal.account(), PLAN_TIMEOUT))
                             : Optional.empty());
         }
     }

@@ -32,6 +32,8 @@ public final class BranchCommands {
     /** Rows that a preview lists. */
     private static final int SHOWN_CHANGES = 20;
 
+    private static final String DUPLICATE = "duplicate";
+
     private final Session session;
 
     public BranchCommands(Session session) {
@@ -174,13 +176,66 @@ public final class BranchCommands {
         }
     }
 
+    @Command(
+            name = "unify",
+            description =
+                    "Give the duplicates of a merge the ids that the other branch has, in an open graph")
+    int unify(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(
+                            paramLabel = "BRANCH",
+                            description = "The merged branch, which gets the commits")
+                    String from,
+            @Option(
+                            names = "--into",
+                            paramLabel = "BRANCH",
+                            defaultValue = "main",
+                            description = "The branch to merge into; default: main")
+                    String into,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT")
+                    Optional<String> message) {
+        var request = new History.Unify(from, Optional.of(into), message);
+        while (true) {
+            WriteResult written = calls(graphAddress).unify(request);
+            if (written.counts().isEmpty()) {
+                return session.answer(
+                        written,
+                        last ->
+                                session.print(
+                                        "%s at %s has no duplicates with %s"
+                                                .formatted(from, last.commit(), into)));
+            }
+            if (!session.json()) {
+                session.print(
+                        "Committed %s: %s"
+                                .formatted(written.commit(), CellFormat.changes(written.counts())));
+            }
+        }
+    }
+
     /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
     void printConflicts(ClientException refusal) {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             conflicts(refusal.conflicts()).print(session.terminal(), "  ");
-            session.print(
-                    "Resolve one with --resolve '%s=theirs', or all with --take theirs"
-                            .formatted(address(refusal.conflicts().getFirst())));
+            refusal.conflicts().stream()
+                    .filter(each -> !each.kind().equals(DUPLICATE))
+                    .findFirst()
+                    .ifPresent(first ->
+                            session.print(
+                                    "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
+                                            .formatted(
+                                                    address(first),
+                                                    first.caption().isPresent()
+                                                                    && !first.property().isEmpty()
+                                                            ? ", those of a label with --resolve ':LABEL.%s=theirs'"
+                                                                    .formatted(first.property())
+                                                            : "")));
+            if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
+                session.print(
+                        "Make one node of each duplicate with 'hedgerow unify', then merge again");
+            }
         }
     }
 
@@ -319,7 +374,7 @@ public final class BranchCommands {
         Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
         for (History.Conflict conflict : conflicts) {
             table.row(
-                    conflict.entity(),
+                    conflict.caption().orElse(conflict.entity()),
                     conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
                     CellFormat.text(conflict.base().value()),
                     CellFormat.text(conflict.ours().value()),

@@ -44,7 +44,9 @@ public final class GraphCommands {
         this.session = session;
     }
 
-    @Command(name = "create", description = "Create a graph from a schema file")
+    @Command(
+            name = "create",
+            description = "Create a graph from a schema file, or without one an open graph")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = SCHEMA)
@@ -52,21 +54,27 @@ public final class GraphCommands {
             @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
                     Optional<Path> option)
             throws IOException {
-        Path schema = InputFiles.schema(file, option);
+        var graphs = session.node().graphs();
+        Optional<Path> schema = file.or(() -> option).map(_ -> InputFiles.schema(file, option));
         Graph graph =
-                session.node()
-                        .graphs()
-                        .create(
+                schema.isEmpty()
+                        ? graphs.create(name)
+                        : graphs.create(
                                 name,
-                                InputFiles.text(schema),
-                                schema.getFileName().toString(),
+                                InputFiles.text(schema.get()),
+                                schema.get().getFileName().toString(),
                                 null);
         return session.answer(
                 graph,
                 g -> {
                     session.print(
-                            "Created graph %s (%s), branch %s at %s"
-                                    .formatted(g.name(), g.id(), g.branch(), g.commit()));
+                            "Created %sgraph %s (%s), branch %s at %s"
+                                    .formatted(
+                                            schema.isEmpty() ? "open " : "",
+                                            g.name(),
+                                            g.id(),
+                                            g.branch(),
+                                            g.commit()));
                     warnAboutKeys(session.node().graph(g.name()).schema(Optional.empty()));
                 });
     }

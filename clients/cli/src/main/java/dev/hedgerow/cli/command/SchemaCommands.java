@@ -16,7 +16,9 @@ import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,9 +44,56 @@ public final class SchemaCommands {
             description = "Print the schema in the .pg language, without its comments")
     int show(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress) {
         Optional<String> at = graphAddress.at();
+        GraphClient graph = session.node().graph(graphAddress.graph());
+        Schema declared = graph.schema(at);
         return session.answer(
-                session.node().graph(graphAddress.graph()).schema(at),
-                schema -> session.print(schema.text().stripTrailing()));
+                declared.open() ? graph.countedSchema(at) : declared,
+                schema -> {
+                    session.print(schema.text().stripTrailing());
+                    if (schema.open()) {
+                        printObserved(schema);
+                    }
+                });
+    }
+
+    /** As comments, so that the output stays a schema file. */
+    private void printObserved(Schema schema) {
+        Map<String, Long> counts = schema.counts().orElse(Map.of());
+        if (!counts.isEmpty()) {
+            session.print("\n// Observed:");
+        }
+        schema.nodes()
+                .forEach(type ->
+                        comment(
+                                "%s (:%s%s)"
+                                        .formatted(
+                                                TextFormat.count(
+                                                        counts.getOrDefault(type.name(), 0L)),
+                                                type.name(),
+                                                observed(type.properties()))));
+        schema.edges()
+                .forEach(type ->
+                        comment(
+                                "%s (:%s)-[:%s%s]->(:%s)"
+                                        .formatted(
+                                                TextFormat.count(
+                                                        counts.getOrDefault(type.name(), 0L)),
+                                                type.from(),
+                                                type.relationshipType(),
+                                                observed(type.properties()),
+                                                type.to())));
+    }
+
+    private void comment(String text) {
+        session.print("// " + text.replaceAll("\\R", " "));
+    }
+
+    private static String observed(List<Schema.Property> properties) {
+        return properties.isEmpty()
+                ? ""
+                : properties.stream()
+                        .map(each -> each.name() + ": " + each.type())
+                        .collect(Collectors.joining(", ", " {", "}"));
     }
 
     @Command(

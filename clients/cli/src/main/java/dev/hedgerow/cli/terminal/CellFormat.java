@@ -33,6 +33,16 @@ public final class CellFormat {
     }
 
     private static String map(Map<?, ?> map) {
+        if (map.size() == 1
+                && map.keySet().iterator().next() instanceof String tag
+                && tag.startsWith("$")) {
+            return text(map.get(tag));
+        }
+        if (map.get("labels") instanceof List<?>
+                && map.containsKey("properties")
+                && map.get("caption") instanceof String caption) {
+            return "(" + caption + ")";
+        }
         if (map.get("nodes") instanceof List<?> nodes
                 && map.get("edges") instanceof List<?> edges) {
             return path(nodes, edges);
@@ -59,7 +69,7 @@ public final class CellFormat {
     }
 
     private static String label(Map<?, ?> node) {
-        Object key = node.get("key");
+        Object key = node.get(node.containsKey("caption") ? "caption" : "key");
         return text(key == null ? node.get("id") : key);
     }
 
@@ -86,6 +96,14 @@ public final class CellFormat {
             });
             return String.join(", ", fields);
         }
+        change.entity()
+                .filter(entity -> !entity.labels().equals(entity.labelsBefore()))
+                .ifPresent(entity ->
+                        fields.add(
+                                "labels: %s → %s"
+                                        .formatted(
+                                                text(entity.labelsBefore().orElse(null)),
+                                                text(entity.labels().orElse(null)))));
         var names = new LinkedHashSet<>(change.before().orElse(Map.of()).keySet());
         names.addAll(change.data().orElse(Map.of()).keySet());
         for (String name : names) {

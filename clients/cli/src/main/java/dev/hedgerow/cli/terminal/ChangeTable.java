@@ -19,7 +19,10 @@ public final class ChangeTable {
                                             change.edge(),
                                             CellFormat.text(change.from()),
                                             CellFormat.text(change.to()));
-            table.row(change.op(), row, CellFormat.change(change));
+            table.row(
+                    change.op(),
+                    change.entity().map(History.ChangedEntity::caption).orElse(row),
+                    CellFormat.change(change));
         }
         return table;
     }

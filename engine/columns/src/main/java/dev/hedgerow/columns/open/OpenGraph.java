@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueVector;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,6 +29,11 @@ public final class OpenGraph implements GraphData {
         this.tables = tables;
         nodeIndexes = OpenTables.indexed(tables.schema(), true);
         relationshipIndexes = OpenTables.indexed(tables.schema(), false);
+    }
+
+    /** What the id of a node was derived from; see {@link OpenRow}. */
+    public List<String> identity(long node) {
+        return tables.nodes().identity((int) node);
     }
 
     OpenTables tables() {

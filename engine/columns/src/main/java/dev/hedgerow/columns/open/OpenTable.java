@@ -144,14 +144,10 @@ record OpenTable(
 
     OpenEntity entity(int row) {
         boolean isNode = fixed.sources().chunks().size() == 0;
-        List<String> identity =
-                identities.get(row) instanceof String parts
-                        ? List.of(parts.split("\0", -1))
-                        : List.of();
         return new OpenEntity(
                 id(row),
                 List.copyOf(labels(row)),
-                identity,
+                identity(row),
                 properties.of(row),
                 isNode ? -1 : source(row),
                 isNode ? -1 : target(row),
@@ -283,5 +279,11 @@ record OpenTable(
                 identities,
                 properties,
                 KeyIndex.read(TablesDirectory.section(in)));
+    }
+
+    List<String> identity(int row) {
+        return identities.get(row) instanceof String parts
+                ? List.of(parts.split("\0", -1))
+                : List.of();
     }
 }

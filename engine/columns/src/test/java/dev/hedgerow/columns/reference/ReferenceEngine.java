@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
+import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
@@ -71,7 +72,7 @@ public final class ReferenceEngine {
             String text, Map<String, @Nullable Object> parameters) {
         var clock = environment.clock();
         var budget = new Budget(clock, clock.deadline(Duration.ofMinutes(5)), Long.MAX_VALUE);
-        var context = new CallContext(budget, clock, environment.random());
+        var context = new CallContext(new MemoryGraph(), budget, clock, environment.random());
         Query query = (Query) CypherParser.parse(text, budget);
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =

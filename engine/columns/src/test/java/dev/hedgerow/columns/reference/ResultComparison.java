@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.IdleCpus;
+import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -110,7 +111,9 @@ final class ResultComparison {
                         environment.clock(),
                         environment.clock().deadline(LIMITS.timeout()),
                         LIMITS.maxBytes());
-        var context = new CallContext(budget, environment.clock(), environment.random());
+        var context =
+                new CallContext(
+                        new MemoryGraph(), budget, environment.clock(), environment.random());
         try {
             Query parsed = (Query) CypherParser.parse(query.text(), budget);
             var interpreter =

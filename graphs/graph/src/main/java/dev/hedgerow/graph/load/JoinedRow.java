@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.graph.open.OpenMerge;
+import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.LinkedHashMap;

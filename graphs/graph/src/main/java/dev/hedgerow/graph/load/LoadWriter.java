@@ -205,7 +205,14 @@ final class LoadWriter implements AutoCloseable {
 
     /** Retires the ids of an open graph's entities that have lost their identity. */
     private void retireIds() {
-        LoadedType type = types.nodes().getLast();
+        if (!rowMapper.schema().isOpen()) {
+            return;
+        }
+        LoadedType type =
+                types.nodes().stream()
+                        .filter(each -> each.type().name().equals(OpenRow.RETIRED))
+                        .findFirst()
+                        .orElseThrow();
         var ids = new PeekingCursor(retired.sorted());
         for (KeyedBytes first = ids.peek(); first != null; first = ids.peek()) {
             boolean isLoaded = false;

@@ -187,14 +187,15 @@ final class BulkMerge {
                             decided,
                             target,
                             limits,
-                            checked.diverting(threeWayMerge.duplicates(sides.states()::versions)),
+                            checked.diverting(
+                                    threeWayMerge.conflicts().duplicates(sides.states()::versions)),
                             progress::at)) {
                 writer.write(types);
             }
             var conflicts =
                     new MergeOutcome.Conflicts(
-                            sides.complete(keptEdges.explained(threeWayMerge.conflicts())),
-                            threeWayMerge.total());
+                            sides.complete(keptEdges.explained(threeWayMerge.conflicts().listed())),
+                            threeWayMerge.conflicts().total());
             return new Result(
                     changed,
                     conflicts,

@@ -6,8 +6,8 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.branch.ValueOrigins.Part;
 import dev.hedgerow.graph.branch.ValueOrigins.State;
-import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
-import dev.hedgerow.graph.open.OpenMerge;
+import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
+import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.OpenRow;
@@ -46,7 +46,8 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                                 conflict.ours().with(origins.of(ours, our, part)),
                                 conflict.theirs().with(origins.of(theirs, ref, part)),
                                 conflict.digest(),
-                                conflict.problem()));
+                                conflict.problem(),
+                                conflict.row()));
             }
         }
         return complete;

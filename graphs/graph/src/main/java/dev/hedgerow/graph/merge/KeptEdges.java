@@ -3,7 +3,7 @@ package dev.hedgerow.graph.merge;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.MergeConflict;
-import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
+import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -138,7 +138,8 @@ final class KeptEdges {
                         conflict.ours(),
                         conflict.theirs(),
                         conflict.digest(),
-                        conflict.problem() + "; the choice includes its " + edges),
+                        conflict.problem() + "; the choice includes its " + edges,
+                        conflict.row()),
                 each.row(),
                 each.property());
     }

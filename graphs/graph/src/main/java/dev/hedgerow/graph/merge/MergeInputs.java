@@ -3,7 +3,7 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.merge.ThreeWayMerge.ConflictRow;
+import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;

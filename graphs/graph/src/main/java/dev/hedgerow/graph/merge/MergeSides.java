@@ -49,7 +49,7 @@ record MergeSides(
                             rows -> eachDifferent(side, rows),
                             this::base,
                             limits,
-                            write -> merge.dropped(write, isOurs));
+                            write -> merge.conflicts().dropped(write, isOurs));
         }
     }
 

@@ -144,7 +144,7 @@ public final class Merger {
                 changes.changes(),
                 changes.next(),
                 attempt.conflicts(),
-                attempt.threeWayMerge.total(),
+                attempt.threeWayMerge.conflicts().total(),
                 attempt.violations.first());
     }
 
@@ -182,9 +182,10 @@ public final class Merger {
             throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
         attempt.check();
-        if (attempt.threeWayMerge.total() > 0) {
+        if (attempt.threeWayMerge.conflicts().total() > 0) {
             throw new MergeAborted(
-                    new MergeOutcome.Conflicts(attempt.conflicts(), attempt.threeWayMerge.total()));
+                    new MergeOutcome.Conflicts(
+                            attempt.conflicts(), attempt.threeWayMerge.conflicts().total()));
         }
         if (!attempt.violations.isEmpty()) {
             throw new MergeAborted(
@@ -279,12 +280,12 @@ public final class Merger {
         /** The listed conflicts. */
         List<MergeConflict> conflicts() {
             return source.conflictSources(new ValueOrigins.State(into, oursAt))
-                    .of(keptEdges.explained(threeWayMerge.conflicts()));
+                    .of(keptEdges.explained(threeWayMerge.conflicts().listed()));
         }
 
         /** Whether no row changes, and nothing prevents the merge. */
         boolean isEmpty() {
-            return threeWayMerge.total() == 0
+            return threeWayMerge.conflicts().total() == 0
                     && violations.isEmpty()
                     && changeSet.all().stream().noneMatch(ChangeSet.StagedEntity::isChanged);
         }
@@ -295,12 +296,15 @@ public final class Merger {
 
         /** Rows with conflicts are not final, so they are only searched for duplicates. */
         void check() {
-            boolean isFinal = threeWayMerge.total() == 0;
+            boolean isFinal = threeWayMerge.conflicts().total() == 0;
             if (isFinal || rowMapper.schema().isOpen()) {
                 commit().check(
                                 reader,
                                 (isFinal ? violations : new Violations(0))
-                                        .diverting(threeWayMerge.duplicates(sides::versions)));
+                                        .diverting(
+                                                threeWayMerge
+                                                        .conflicts()
+                                                        .duplicates(sides::versions)));
             }
         }
 

@@ -6,7 +6,6 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.RestoreRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
@@ -46,7 +45,7 @@ public final class Restoration {
     }
 
     /** The changes that the restore would make now. */
-    public LoadRequest.Preview preview(RestoreRequest request) {
+    public LoadRequest.Preview preview(MergeRequest.Restore request) {
         MergeRequest merge = merge(request);
         try (var earlier = new EarlierState(graphContext, request.at())) {
             return smallOrLarge(
@@ -75,7 +74,7 @@ public final class Restoration {
         }
     }
 
-    public WriteOutcome restore(RestoreRequest request, MergeRequest.Progress progress) {
+    public WriteOutcome restore(MergeRequest.Restore request, MergeRequest.Progress progress) {
         MergeRequest merge = merge(request);
         byte[] digest =
                 IdempotencyRecord.digestOf(
@@ -99,7 +98,7 @@ public final class Restoration {
         }
     }
 
-    private MergeInputs inputs(RestoreRequest request, EarlierState earlier) {
+    private MergeInputs inputs(MergeRequest.Restore request, EarlierState earlier) {
         return new RestoreInputs(graphContext, request.branch(), earlier);
     }
 
@@ -117,7 +116,7 @@ public final class Restoration {
         }
     }
 
-    private static MergeRequest merge(RestoreRequest request) {
+    private static MergeRequest merge(MergeRequest.Restore request) {
         return new MergeRequest(
                 MergeRequest.Source.BRANCH,
                 request.at().toString(),
@@ -155,7 +154,7 @@ public final class Restoration {
         private final ChangeSetReader reader;
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
-        Attempt(Transaction tx, RestoreRequest request, EarlierState earlier) {
+        Attempt(Transaction tx, MergeRequest.Restore request, EarlierState earlier) {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
             ours = BranchOverlay.of(graphContext.id(), branch, tx);

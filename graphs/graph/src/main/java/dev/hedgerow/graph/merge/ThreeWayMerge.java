@@ -7,14 +7,13 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.load.JoinedRow;
-import dev.hedgerow.graph.migration.DroppedWrites;
+import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
+import dev.hedgerow.graph.merge.value.MergedValue;
+import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.open.OpenMerge;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.Sizes;
-import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -25,7 +24,6 @@ import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.store.Tuple;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The three-way merge of one node or edge, property by property: the side that differs from the
  * base wins, and two different changes conflict (Mens, "A State-of-the-Art Survey on Software
- * Merging", TSE 2002). It counts all conflicts and keeps one page of them, ordered by id.
+ * Merging", TSE 2002).
  */
 final class ThreeWayMerge {
 
@@ -52,17 +48,11 @@ final class ThreeWayMerge {
     /** Stands for the labels of a node where the name of a property is expected. */
     private static final String LABELS = ":labels";
 
-    private final boolean isOfBranches;
     private final MergeSchemas schemas;
     private final RowMapper rowMapper;
     private final Schema target;
-    private final Map<String, Resolution> resolutions;
-    private final @Nullable Resolution otherwise;
     private final Violations violations;
-    private final TreeMap<String, ConflictRow> conflicts = new TreeMap<>();
-    private final MergePreview.Page listing;
-    private @Nullable String last;
-    private long total;
+    private final Conflicts conflicts;
 
     /**
      * The merge policies of the target branch apply, so that the merged branch cannot resolve its
@@ -73,31 +63,17 @@ final class ThreeWayMerge {
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
-        this.isOfBranches = request.source() == MergeRequest.Source.BRANCH;
+
         this.schemas = schemas;
         this.rowMapper = schemas.rows();
         this.target = schemas.target();
-        this.resolutions = request.resolutions();
-        this.otherwise = request.otherwise().orElse(null);
+
         this.violations = violations;
-        this.listing = listing;
+        this.conflicts = new Conflicts(rowMapper, request, violations, listing);
     }
 
-    /**
-     * A conflict with its row.
-     *
-     * @param property its number, or {@link RowVersions#WHOLE_ROW}
-     */
-    record ConflictRow(MergeConflict conflict, RowVersions row, int property) {}
-
-    /** The listed conflicts, ordered by id. */
-    List<ConflictRow> conflicts() {
-        return List.copyOf(conflicts.values());
-    }
-
-    /** The number of all conflicts, including those that are not listed. */
-    long total() {
-        return total;
+    Conflicts conflicts() {
+        return conflicts;
     }
 
     /**
@@ -106,34 +82,10 @@ final class ThreeWayMerge {
      * @param row reads the versions, if the resolution depends on them
      */
     boolean takesTheirs(Ref ref, Supplier<RowVersions> row) {
-        return choice(rowMapper.key(ref).toString(), () -> digest(row.get(), RowVersions.WHOLE_ROW))
+        return conflicts.choice(
+                        rowMapper.key(ref).toString(),
+                        () -> conflicts.digest(row.get(), RowVersions.WHOLE_ROW))
                 instanceof Resolution.Theirs;
-    }
-
-    private String digest(RowVersions row, int property) {
-        return ConflictDigest.of(rowMapper.of(row.ref()), row, property);
-    }
-
-    /** The same conflict can be found several times in a row. */
-    private void add(String id, Supplier<ConflictRow> conflict) {
-        if (id.equals(last) || conflicts.containsKey(id)) {
-            return;
-        }
-        last = id;
-        total++;
-        boolean isListed =
-                listing.conflicts() > 0
-                        && listing.after().filter(after -> id.compareTo(after) <= 0).isEmpty()
-                        && (conflicts.size() < listing.conflicts()
-                                || id.compareTo(conflicts.lastKey()) < 0);
-        if (isListed) {
-            ConflictRow listed = conflict.get();
-            Sizes.charge(listed.row().bytes());
-            conflicts.put(id, listed);
-            if (conflicts.size() > listing.conflicts()) {
-                Sizes.refund(conflicts.pollLastEntry().getValue().row().bytes());
-            }
-        }
     }
 
     /** Whether {@link #merge} would return a row. Records no conflict. */
@@ -146,7 +98,7 @@ final class ThreeWayMerge {
             return !ours;
         }
         String id = rowMapper.key(row.ref()).toString();
-        return switch (choice(id, () -> digest(row, RowVersions.WHOLE_ROW))) {
+        return switch (conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW))) {
             case Resolution.Theirs _ -> !ours;
             case Resolution.Base _ -> true;
             case null, default -> ours;
@@ -165,67 +117,6 @@ final class ThreeWayMerge {
     /** Checks a row that the result has. */
     Map<Integer, Object> checked(Ref ref, Map<Integer, Object> row) {
         return schemas.checked(ref, row, violations);
-    }
-
-    /** A write to a dropped part is a conflict that only the side of the drop can win. */
-    void dropped(DroppedWrites.Write write, boolean byOurs) {
-        int number = write.property().map(Property::number).orElse(RowVersions.WHOLE_ROW);
-        Map<Integer, Object> other = write.property().isEmpty() ? null : Map.of();
-        var row =
-                new RowVersions(
-                        write.ref(),
-                        write.base(),
-                        byOurs ? write.values() : other,
-                        byOurs ? other : write.values());
-        EntityKey key = write.rows().key(write.ref());
-        String id = key + write.property().map(property -> "." + property.name()).orElse("");
-        String digest = ConflictDigest.of(write.rows().of(write.ref()), row, number);
-        String problem =
-                "%s: %s was %s"
-                        .formatted(
-                                key,
-                                write.property().map(Property::name).orElse("it"),
-                                (write.property().isEmpty()
-                                                ? "changed %s, and its type was dropped or got a new key %s"
-                                                : "set %s and dropped %s")
-                                        .formatted(
-                                                byOurs ? "here" : "there",
-                                                byOurs ? "there" : "here"));
-        Function<@Nullable Map<Integer, Object>, Side> side =
-                values -> {
-                    Map<Integer, Object> shown = RowConverter.shown(JoinedRow.settled(values));
-                    return Side.of(
-                            shown == null || write.property().isEmpty()
-                                    ? write.rows().entity(write.ref(), shown)
-                                    : shown.get(number));
-                };
-        Resolution.Choice choice = choice(id, () -> digest);
-        if (choice == null) {
-            add(
-                    id,
-                    () ->
-                            new ConflictRow(
-                                    new MergeConflict(
-                                            id,
-                                            MergeConflict.Kind.DROPPED_AND_CHANGED,
-                                            key,
-                                            write.property().map(Property::name),
-                                            side.apply(row.base()),
-                                            side.apply(row.ours()),
-                                            side.apply(row.theirs()),
-                                            digest,
-                                            problem),
-                                    row,
-                                    number));
-        } else if (!(byOurs
-                ? choice instanceof Resolution.Theirs
-                : choice instanceof Resolution.Ours)) {
-            violations.add(
-                    id,
-                    "the merged schema has no place for this write",
-                    "choose %s to discard it, and write it again afterwards: its type or property was dropped, or the key has changed"
-                            .formatted(byOurs ? "theirs" : "ours"));
-        }
     }
 
     private @Nullable Map<Integer, Object> choose(RowVersions row) {
@@ -373,10 +264,10 @@ final class ThreeWayMerge {
                                 Stream.of(id),
                                 part.labels().stream()
                                         .map(label -> ":" + label + "." + part.name()))
-                        .filter(resolutions::containsKey)
+                        .filter(conflicts::isResolved)
                         .findFirst()
                         .orElse(id);
-        Resolution.Choice choice = choice(resolved, () -> digest(row, part));
+        Resolution.Choice choice = conflicts.choice(resolved, () -> digest(row, part));
         boolean converts =
                 !(values.ours() instanceof RowConverter.Failed
                         || values.theirs() instanceof RowConverter.Failed);
@@ -385,7 +276,7 @@ final class ThreeWayMerge {
         }
         return switch (choice) {
             case null -> {
-                add(id, () -> conflict(row, part, values));
+                conflicts.add(id, () -> conflict(row, part, values));
                 yield values.ours();
             }
             case Resolution.Ours _ -> values.ours();
@@ -408,7 +299,7 @@ final class ThreeWayMerge {
 
     private String digest(RowVersions row, Part part) {
         String name = part.name();
-        return digest(
+        return conflicts.digest(
                 part.isInMap()
                         ? new RowVersions(
                                 row.ref(),
@@ -432,70 +323,11 @@ final class ThreeWayMerge {
                         shown(values.ours()),
                         shown(values.theirs()),
                         digest(row, part),
-                        "%s: both branches changed %s".formatted(caption(row), part.name())),
+                        "%s: both branches changed %s"
+                                .formatted(conflicts.caption(row), part.name()),
+                        conflicts.open(row)),
                 row,
                 part.stored().number());
-    }
-
-    /** The entity for people. The key of an open graph's entity tells them nothing. */
-    private String caption(RowVersions row) {
-        Map<Integer, Object> values = row.ours() == null ? row.theirs() : row.ours();
-        return values != null && rowMapper.of(row.ref()).isOpen()
-                ? OpenRow.of(values).caption()
-                : rowMapper.key(row.ref()).toString();
-    }
-
-    /**
-     * Takes two nodes with the same unique values as a conflict, if each has them from another
-     * side.
-     */
-    BiPredicate<Ref, Ref> duplicates(Function<Ref, RowVersions> read) {
-        return (one, other) ->
-                isOfBranches
-                        && one instanceof Ref.NodeRef
-                        && rowMapper.of(one).isOpen()
-                        && (duplicate(read.apply(one), read.apply(other))
-                                || duplicate(read.apply(other), read.apply(one)));
-    }
-
-    private boolean duplicate(RowVersions our, RowVersions their) {
-        TypeRowCodec codec = rowMapper.of(our.ref());
-        Optional<Tuple> values =
-                codec.uniques().stream()
-                        .flatMap(rule ->
-                                codec
-                                        .unique(rule, our.ref(), our.ours())
-                                        .filter(taken ->
-                                                codec.unique(rule, their.ref(), their.theirs())
-                                                        .equals(Optional.of(taken)))
-                                        .stream())
-                        .findFirst();
-        var row = new RowVersions(their.ref(), null, our.ours(), their.theirs());
-        EntityKey key = rowMapper.key(their.ref());
-        String id = key + "=" + rowMapper.key(our.ref());
-        values.ifPresent(taken ->
-                add(
-                        id,
-                        () ->
-                                new ConflictRow(
-                                        new MergeConflict(
-                                                id,
-                                                MergeConflict.Kind.DUPLICATE,
-                                                key,
-                                                Optional.empty(),
-                                                Side.of(null),
-                                                Side.of(rowMapper.entity(our.ref(), our.ours())),
-                                                Side.of(
-                                                        rowMapper.entity(
-                                                                their.ref(), their.theirs())),
-                                                digest(row, RowVersions.WHOLE_ROW),
-                                                "%s: each branch has its own node with the %s; unify them"
-                                                        .formatted(
-                                                                caption(row),
-                                                                codec.describe(taken))),
-                                        row,
-                                        RowVersions.WHOLE_ROW)));
-        return values.isPresent();
     }
 
     private static Side shown(@Nullable Object value) {
@@ -523,10 +355,11 @@ final class ThreeWayMerge {
     private Resolution.@Nullable Choice wholeRow(RowVersions row, String problem) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
-        Resolution.Choice choice = choice(id, () -> digest(row, RowVersions.WHOLE_ROW));
+        Resolution.Choice choice =
+                conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
         return switch (choice) {
             case null -> {
-                add(id, () -> conflict(row, key, problem));
+                conflicts.add(id, () -> conflict(row, key, problem));
                 yield null;
             }
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
@@ -560,25 +393,10 @@ final class ThreeWayMerge {
                                         RowConverter.shown(JoinedRow.settled(row.base())))),
                         Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.ours()))),
                         Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.theirs()))),
-                        digest(row, RowVersions.WHOLE_ROW),
-                        caption(row) + ": " + problem),
+                        conflicts.digest(row, RowVersions.WHOLE_ROW),
+                        conflicts.caption(row) + ": " + problem,
+                        conflicts.open(row)),
                 row,
                 RowVersions.WHOLE_ROW);
-    }
-
-    /**
-     * The choice for a conflict; null if there is none for its present values.
-     *
-     * @param digest of the three values
-     */
-    private Resolution.@Nullable Choice choice(String id, Supplier<String> digest) {
-        Resolution resolution = resolutions.getOrDefault(id, otherwise);
-        if (resolution instanceof Resolution.Decision(String seen, Resolution.Choice choice)) {
-            if (seen.equals(digest.get())) {
-                return choice;
-            }
-            resolution = otherwise;
-        }
-        return resolution instanceof Resolution.Choice choice ? choice : null;
     }
 }

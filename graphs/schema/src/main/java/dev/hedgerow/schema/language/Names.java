@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.language.Token.Kind;
 import java.util.HashMap;
@@ -37,6 +38,11 @@ final class Names {
             problems.report(
                     name,
                     name + " is the type of the graph's saved queries",
+                    "choose another name");
+        } else if (name.text().equals(OpenRow.RETIRED)) {
+            problems.report(
+                    name,
+                    name + " is a type of open graphs that listings leave out",
                     "choose another name");
         } else if (name.kind() != Kind.QUOTED && TokenStream.DECLARATIONS.contains(name.text())) {
             keyword(name);

@@ -54,7 +54,13 @@ final class ReadTools {
 
     private static ToolAnswer schema(ToolCall call) {
         Map<String, Object> schema =
-                call.get(call.ofGraph("/schema"), Map.of("at", call.optional("at")));
+                call.get(
+                        call.ofGraph("/schema"),
+                        Map.of(
+                                "at",
+                                call.optional("at"),
+                                "counts",
+                                Optional.of("true").filter(_ -> !call.flag("as_text"))));
         List<?> wanted = call.list("types");
         if (call.flag("as_text")) {
             if (!wanted.isEmpty()) {
@@ -74,6 +80,18 @@ final class ReadTools {
         List<Object> shown = AnswerSize.fitting(types);
         var content = fields(schema, "graph", "commit");
         content.put("types", shown);
+        if (Boolean.TRUE.equals(schema.get("open"))
+                && schema.get("counts") instanceof Map<?, ?> counts) {
+            content.put("open", true);
+            content.put("rules", String.valueOf(schema.get("text")));
+            content.put(
+                    "counts",
+                    fields(
+                            counts,
+                            shown.stream()
+                                    .map(type -> String.valueOf(((Map<?, ?>) type).get("name")))
+                                    .toArray(String[]::new)));
+        }
         if (shown.size() < types.size()) {
             content.put(
                     "omitted",
@@ -156,7 +174,13 @@ final class ReadTools {
         if (!list(preview, "conflicts").isEmpty()) {
             content.put(
                     "next_step",
-                    "Call merge with a resolution for each conflict, or with `take`. `ours` is the branch `into`.");
+                    "Call merge with a resolution for each conflict, or with `take`. `ours` is the branch `into`."
+                            + (list(preview, "conflicts").stream()
+                                            .anyMatch(each ->
+                                                    "duplicate"
+                                                            .equals(((Map<?, ?>) each).get("kind")))
+                                    ? " Call unify_duplicates first."
+                                    : ""));
         }
         return new Content(content);
     }

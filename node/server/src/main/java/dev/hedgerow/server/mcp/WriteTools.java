@@ -29,7 +29,9 @@ final class WriteTools {
                 "write",
                 WriteTools::write,
                 "merge",
-                WriteTools::merge);
+                WriteTools::merge,
+                "unify_duplicates",
+                WriteTools::unify);
     }
 
     private static ToolAnswer createGraph(ToolCall call) {
@@ -138,6 +140,14 @@ final class WriteTools {
         return new Content(ReadTools.fields(result, "graph", "branch", "commit", "counts"));
     }
 
+    private static ToolAnswer unify(ToolCall call) {
+        Map<String, Object> result =
+                call.post(
+                        call.ofGraph("/merge/unify"),
+                        Map.of("from", call.optional("from"), "into", call.optional("into")));
+        return new Content(ReadTools.fields(result, "graph", "commit", "counts"));
+    }
+
     private static ToolAnswer merge(ToolCall call) {
         try {
             Map<String, Object> result =
@@ -159,7 +169,14 @@ final class WriteTools {
             return new Content(content);
         } catch (HedgerowException e) {
             return switch (e.failure()) {
-                case MERGE_CONFLICT -> new Conflicts(conflicts(call, e), e);
+                case MERGE_CONFLICT -> {
+                    // the user cannot be asked for a side of a duplicate
+                    if (ReadTools.list(call.requests().problem(e), CONFLICTS).stream()
+                            .anyMatch(each -> "duplicate".equals(((Map<?, ?>) each).get("kind")))) {
+                        throw e;
+                    }
+                    yield new Conflicts(conflicts(call, e), e);
+                }
                 case FORBIDDEN -> askForMerge(call);
                 default -> throw e;
             };
@@ -189,7 +206,13 @@ final class WriteTools {
         for (Object each : ReadTools.list(call.requests().problem(e), CONFLICTS)) {
             conflicts.add(
                     ReadTools.fields(
-                            (Map<?, ?>) each, "entity", "property", "base", "ours", "theirs"));
+                            (Map<?, ?>) each,
+                            "entity",
+                            "caption",
+                            "property",
+                            "base",
+                            "ours",
+                            "theirs"));
         }
         return conflicts;
     }

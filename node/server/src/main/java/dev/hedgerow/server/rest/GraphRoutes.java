@@ -7,6 +7,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
@@ -99,7 +100,7 @@ final class GraphRoutes {
                         .create(
                                 principal,
                                 body.name(),
-                                body.schema(),
+                                body.schema().orElse(Schemas.OPEN),
                                 body.file().orElse(body.name() + ".pg"),
                                 call.key());
         return Reply.json(201, GraphViews.graph(made));

@@ -26,6 +26,7 @@ import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.MergeUseCases;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.RowUseCases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class MergeRoutes {
         return List.of(
                 Route.post("/v1/graphs/{graph}/merge", this::merge),
                 Route.post("/v1/graphs/{graph}/merge/preview", this::preview),
+                Route.post("/v1/graphs/{graph}/merge/unify", this::unify),
                 Route.post("/v1/graphs/{graph}/revert", call -> pick(call, Source.REVERT)),
                 Route.post(
                         "/v1/graphs/{graph}/revert/preview",
@@ -63,6 +65,22 @@ final class MergeRoutes {
     private Reply preview(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
         return preview(call, principal, Source.BRANCH, call.body(PreviewMerge.class));
+    }
+
+    private Reply unify(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(), AccessLevel.WRITE, "unify duplicates");
+        History.Unify body = call.body(History.Unify.class);
+        var unify =
+                new RowUseCases.Unify(
+                        body.from(), RestContext.branch(body.into()), body.message(), call.key());
+        return Reply.ok(
+                RowViews.written(
+                        restContext
+                                .useCases()
+                                .rows()
+                                .unify(principal, RestContext.graph(call), unify)));
     }
 
     private Reply previewPick(Call call, Source source) {
@@ -106,7 +124,8 @@ final class MergeRoutes {
                         preview.from().toString(),
                         preview.into().toString(),
                         GraphViews.counts(preview.counts()),
-                        RowViews.changes(preview.changes()),
+                        restContext.changes(
+                                principal, call, preview.changes(), preview.from(), preview.into()),
                         namedPreview.schema(),
                         conflicts.stream().map(ConflictViews::conflict).toList(),
                         preview.inConflict(),
@@ -211,14 +230,19 @@ final class MergeRoutes {
         int listed = conflicts.conflicts().size();
         return HedgerowException.of(
                 Failure.MERGE_CONFLICT,
-                "%d %s%s; nothing was merged, each needs a resolution%s"
+                "%d %s%s; nothing was merged, each needs a resolution%s%s"
                         .formatted(
                                 conflicts.total(),
                                 conflicts.total() == 1 ? "conflict" : "conflicts",
                                 listed < conflicts.total()
                                         ? ", the first %d listed".formatted(listed)
                                         : "",
-                                listed < conflicts.total() ? ", or a policy for all" : ""),
+                                listed < conflicts.total() ? ", or a policy for all" : "",
+                                conflicts.conflicts().stream()
+                                                .anyMatch(each ->
+                                                        each.kind() == MergeConflict.Kind.DUPLICATE)
+                                        ? "; that of a duplicate is to unify its nodes"
+                                        : ""),
                 Map.of(
                         "conflicts",
                         conflicts.conflicts().stream().map(ConflictViews::conflict).toList()));
@@ -264,7 +288,24 @@ final class MergeRoutes {
         boolean all = preview.inConflict() == listed.size();
         for (History.Resolution each : settled) {
             String id = each.entity() + each.property().map(name -> "." + name).orElse("");
-            if (all && !listed.contains(id)) {
+            MergeConflict.requireResolvable(id);
+            // in an open graph, :Label.property stands for many conflicts
+            boolean isListed =
+                    listed.contains(id)
+                            || (id.startsWith(":")
+                                    && preview.conflicts().stream()
+                                            .anyMatch(conflict ->
+                                                    conflict.row()
+                                                                    .filter(row ->
+                                                                            row.labels()
+                                                                                    .contains(
+                                                                                            each.entity()
+                                                                                                    .substring(
+                                                                                                            1)))
+                                                                    .isPresent()
+                                                            && conflict.property()
+                                                                    .equals(each.property())));
+            if (all && !isListed) {
                 throw Call.invalid("There is no conflict of %s to resolve".formatted(id));
             }
             resolutions.put(id, choice(each.take(), each.value()));

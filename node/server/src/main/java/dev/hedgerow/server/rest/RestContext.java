@@ -1,8 +1,11 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.History;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,6 +13,7 @@ import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
+import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
@@ -244,5 +248,17 @@ public final class RestContext {
                                                     .formatted(word));
                         })
                 .orElse(false);
+    }
+
+    /** The changes between two commits of the request's graph. */
+    List<History.Change> changes(
+            Principal principal,
+            Call call,
+            List<Change> changes,
+            CommitTimestamp newer,
+            CommitTimestamp older) {
+        return RowViews.changes(
+                changes,
+                useCases().rows().ends(principal, graph(call), changes, List.of(newer, older)));
     }
 }

@@ -15,7 +15,6 @@ import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.ReviewViews;
-import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.MergeUseCases;
 import dev.hedgerow.service.Principal;
@@ -128,7 +127,8 @@ final class ReviewRoutes {
                         preview.from().toString(),
                         GraphViews.counts(preview.counts()),
                         true,
-                        RowViews.changes(preview.changes()),
+                        restContext.changes(
+                                principal, call, preview.changes(), preview.from(), preview.into()),
                         preview.next().isPresent(),
                         preview.next()));
     }

@@ -196,7 +196,12 @@ final class RowRoutes {
                         difference.to().toString(),
                         GraphViews.counts(difference.counts()),
                         difference.counted(),
-                        RowViews.changes(difference.changes()),
+                        restContext.changes(
+                                principal,
+                                call,
+                                difference.changes(),
+                                difference.to(),
+                                difference.from()),
                         difference.truncated(),
                         difference.next()));
     }

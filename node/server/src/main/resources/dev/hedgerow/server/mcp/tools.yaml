@@ -43,7 +43,8 @@ tools:
     description: |
       Describes the node and edge types of a graph with their properties. Call it before you write Cypher. A large schema
       is cut: `omitted` names the types that are left out, and `types` asks for them. An edge type is listed for each pair
-      of node types that it connects: Cypher uses its `relationshipType`, rows use its `name`.
+      of node types that it connects: Cypher uses its `relationshipType`, rows use its `name`. An `open` graph takes any
+      labels and properties: its types are those in use, and `rules` has its constraints.
     effect: read
     input:
       graph: {is: graph}
@@ -55,6 +56,9 @@ tools:
       commit: {type: string}
       types: {type: array, items: {type: object, required: [name], properties: {name: {type: string}, relationshipType: {type: string}, from: {type: string}, to: {type: string}}}}
       text: {type: string, optional: true}
+      open: {type: boolean, optional: true}
+      rules: {type: string, optional: true}
+      counts: {type: object, optional: true}
       omitted: {type: array, optional: true, items: {type: string}}
       next_step: {is: next_step, optional: true}
 
@@ -83,11 +87,12 @@ tools:
     title: Create a graph
     description: |
       Creates a graph from a schema, for example `node Person { name: String @key  age: I32? }` and
-      `edge KNOWS: Person -> Person`, each on its own line. A token that is restricted to graphs or branches may not.
+      `edge KNOWS: Person -> Person`, each on its own line. Without a schema the graph is open: Cypher may write any labels
+      and properties. A token that is restricted to graphs or branches may not.
     effect: write
     input:
       name: {type: string, description: The name of the new graph}
-      schema: {is: schema}
+      schema: {is: schema, optional: true}
       idempotency_key: {is: key, optional: true}
     output:
       name: {type: string}
@@ -114,7 +119,7 @@ tools:
     description: |
       Changes a branch as one commit, or not at all, with either `cypher` or `rows`. A row is an object with `op` (insert,
       merge, upsert or delete) and either `type` and `data` for a node, or `edge`, `from`, `to` and `data` for an edge.
-      `merge` keeps the properties that `data` does not name.
+      `merge` keeps the properties that `data` does not name. In an open graph, use `cypher`.
     effect: write
     input:
       graph: {is: graph}
@@ -210,6 +215,22 @@ tools:
       violations: {type: array, items: {type: object}, description: "Rules of the schema that the result would break"}
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
+
+  - name: unify_duplicates
+    title: Unify duplicates
+    description: |
+      Resolves the conflicts of the kind `duplicate` in an open graph: the nodes of `from` take the ids that `into` has for
+      the same unique values, with their relationships, as a commit on `from`. Repeat it until `counts` is empty.
+    effect: write
+    input:
+      graph: {is: graph}
+      from: {is: branch}
+      into: {is: branch, optional: true}
+      idempotency_key: {is: key, optional: true}
+    output:
+      graph: {type: string}
+      commit: {type: string}
+      counts: {is: counts}
 
   - name: merge
     title: Merge a branch

@@ -162,7 +162,7 @@ paths:
       operationId: showSchema
       parameters:
         - {$ref: "#/components/parameters/at"}
-        - {name: counts, in: query, description: "Whether the answer has the number of nodes or edges of each type", schema: {type: boolean, default: false}}
+        - {name: counts, in: query, description: "Whether the answer has the number of nodes or edges of each type, and for an open graph the types in use", schema: {type: boolean, default: false}}
       responses:
         "200":
           description: The schema
@@ -564,6 +564,19 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewMerge"}}}}
       responses:
         "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/merge/unify:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: unifyDuplicates
+      description: |
+        Resolves conflicts of the kind `duplicate` in an open graph, with one commit on the merged branch: its nodes take the
+        ids of the target branch's nodes, with their relationships. It takes up to 1,000; repeat it until `counts` is empty.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Unify"}}}}
+      responses:
+        "200": {description: The commit, content: {application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/revert:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -1519,7 +1532,7 @@ components:
         bytes: {type: integer}
         memoryBytes: {type: integer}
     Change:
-      description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`."
+      description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
       type: object
       required: [op]
       properties:
@@ -1531,6 +1544,7 @@ components:
         to: {}
         before: {type: object}
         data: {type: object}
+        entity: {$ref: "#/components/schemas/ChangedEntity", description: "Only in an open graph"}
     ChangeBranch:
       description: "A request to change a branch."
       type: object
@@ -1585,6 +1599,14 @@ components:
         ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
         allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
       additionalProperties: false
+    ChangedEntity:
+      description: "A changed node or relationship of an open graph."
+      type: object
+      required: [caption]
+      properties:
+        caption: {type: string, examples: ["Person {name: \"Ada\"}"], description: "Names it for people. That of a relationship names its ends, as far as they are known."}
+        labelsBefore: {type: array, items: {type: string}, description: "Of a node that existed"}
+        labels: {type: array, items: {type: string}, description: "Of a node that exists afterwards"}
     ChangedRow:
       description: "A row with the same key and other values in both results."
       type: object
@@ -1703,7 +1725,8 @@ components:
       properties:
         id: {type: string, description: "The id of the conflict: the row, and the property after a dot"}
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
-        kind: {type: string, examples: [property, deleted-and-changed], description: "The kind of conflict"}
+        caption: {type: string, description: "In an open graph, the entity for people"}
+        kind: {type: string, examples: [property, deleted-and-changed, duplicate], description: "`duplicate` has no resolution: its nodes must be unified"}
         property: {type: string}
         base: {$ref: "#/components/schemas/ConflictSide", description: "The state before both changes"}
         ours: {$ref: "#/components/schemas/ConflictSide", description: "The branch that gets the merge"}
@@ -1755,10 +1778,10 @@ components:
     CreateGraph:
       description: "A request to create a graph."
       type: object
-      required: [name, schema]
+      required: [name]
       properties:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
-        schema: {type: string, description: "The text of a .pg file"}
+        schema: {type: string, description: "The text of a .pg file. Without it the graph is open: it takes any labels and properties."}
         file: {type: string, description: "The file name in error messages. Default: the name with `.pg`."}
       additionalProperties: false
     CreateKey:
@@ -1946,6 +1969,7 @@ components:
         id: {type: string}
         version: {type: string, description: "The commit that wrote it"}
         properties: {type: object}
+        labels: {type: array, items: {type: string}, description: "Of a node of an open graph, whose `type` is the first of them"}
     Freshness:
       description: "The commit that readers of a branch see, compared with its newest commit."
       type: object
@@ -2537,6 +2561,7 @@ components:
         truncated: {type: boolean, description: "Whether the result has more than `maxRows` rows"}
         written: {$ref: "#/components/schemas/QueryWrites", description: "The changes of a query that changed the graph, as one commit"}
         statistics: {$ref: "#/components/schemas/Statistics"}
+        warnings: {type: array, items: {type: string}, description: "About labels, types and properties that the query reads and an open graph lacks"}
     QuerySummary:
       description: "The last line of a streamed result."
       type: object
@@ -2545,6 +2570,7 @@ components:
         truncated: {type: boolean}
         written: {$ref: "#/components/schemas/QueryWrites"}
         statistics: {$ref: "#/components/schemas/Statistics"}
+        warnings: {type: array, items: {type: string}, description: "About names that the query reads and an open graph lacks"}
     QueryWrites:
       description: "What a query changed, as one commit."
       type: object
@@ -2770,13 +2796,14 @@ components:
     Schema:
       description: "A graph's schema at a commit."
       type: object
-      required: [graph, branch, commit, version, text, nodes, edges]
+      required: [graph, branch, commit, version, text, open, nodes, edges]
       properties:
         graph: {type: string}
         branch: {type: string}
         commit: {type: string}
         version: {type: integer}
         text: {type: string, description: "In the schema language"}
+        open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
@@ -2929,6 +2956,15 @@ components:
       type: object
       properties:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: the name that it had"}
+      additionalProperties: false
+    Unify:
+      description: "A request to unify the duplicates of a merge."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string, description: "The merged branch, which gets the commit"}
+        into: {type: string, description: "Default: `main`"}
+        message: {type: string}
       additionalProperties: false
     Version:
       description: "The versions of the node and its parts."

@@ -353,6 +353,9 @@ class OpenapiLiveTest {
             recorded("previewMerge", server.post(graph + "/merge/preview", merge));
             var refused = recorded("merge", server.post(graph + "/merge", merge));
             assertThat(refused.code()).isEqualTo("merge_conflict");
+            server.post("/v1/graphs", Map.of("name", "open"));
+            server.post("/v1/graphs/open/branches", Map.of("name", "try"));
+            recorded("unifyDuplicates", server.post("/v1/graphs/open/merge/unify", merge));
         }
 
         private void queries() {

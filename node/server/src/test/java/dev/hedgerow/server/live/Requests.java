@@ -35,6 +35,7 @@ final class Requests {
         bodies.put(graph + "/load", "{\"type\": \"Town\", \"data\": {\"code\": \"Y\"}}\n");
         bodies.put(graph + "/merge", Map.of("from", "other", "into", "agent/one"));
         bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
+        bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
         String review = graph + "/reviews/{review}";
         bodies.put(review + "/close", "");

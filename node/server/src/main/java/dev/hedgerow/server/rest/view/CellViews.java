@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.query.QueryParameters;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -122,29 +123,45 @@ public final class CellViews {
     }
 
     private QueryResult.NodeCell node(NodeValue node) {
-        List<Object> key = version.nodeKey(node.number());
+        List<Object> key = keyValues(node);
         Object id =
                 key.size() == 1 ? plain(key.getFirst()) : key.stream().map(this::plain).toList();
+        if (!version.schema().isOpen() || node.isVirtual()) {
+            return new QueryResult.NodeCell(
+                    node.labels().stream().findFirst().orElse(OpenRow.NODE),
+                    key(node),
+                    String.valueOf(id),
+                    properties(node.properties()),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+        OpenRow row = version.openNode(node.number());
         return new QueryResult.NodeCell(
-                node.labels().iterator().next(),
-                key(node),
+                row.type(),
+                id,
                 String.valueOf(id),
-                properties(node.properties()));
+                properties(node.properties()),
+                Optional.of(row.labels()),
+                Optional.of(row.caption()));
     }
 
     private QueryResult.EdgeCell edge(RelationshipValue edge) {
+        boolean isOpen = version.schema().isOpen();
         return new QueryResult.EdgeCell(
                 edge.type(),
-                Optional.of(version.edgeType(edge.number()).name())
-                        .filter(name -> !name.equals(edge.type())),
+                isOpen || edge.isVirtual()
+                        ? Optional.empty()
+                        : Optional.of(version.edgeType(edge.number()).name())
+                                .filter(name -> !name.equals(edge.type())),
                 Optional.ofNullable(key(edge.source())),
                 Optional.ofNullable(key(edge.target())),
-                properties(edge.properties()));
+                properties(edge.properties()),
+                isOpen ? Optional.of(edge.id()) : Optional.empty());
     }
 
     /** A single value as itself, a composite key as a list, a generated id as text. */
     private @Nullable Object key(NodeValue node) {
-        List<Object> key = version.nodeKey(node.number());
+        List<Object> key = keyValues(node);
         return key.size() == 1 ? cell(key.getFirst()) : cells(key);
     }
 
@@ -152,5 +169,10 @@ public final class CellViews {
         var view = new LinkedHashMap<String, @Nullable Object>();
         properties.forEach((name, value) -> view.put(name, cell(value)));
         return view;
+    }
+
+    /** A node that a procedure has made up is in no version. */
+    private List<Object> keyValues(NodeValue node) {
+        return node.isVirtual() ? List.of(node.id()) : version.nodeKey(node.number());
     }
 }

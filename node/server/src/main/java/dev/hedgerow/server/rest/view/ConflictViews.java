@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.server.http.ResponseFormats;
 import java.util.Locale;
@@ -17,7 +18,10 @@ public final class ConflictViews {
     public static History.Conflict conflict(MergeConflict conflict) {
         return new History.Conflict(
                 conflict.id(),
-                conflict.entity().toString(),
+                conflict.kind() == MergeConflict.Kind.DUPLICATE
+                        ? conflict.id()
+                        : conflict.entity().toString(),
+                conflict.row().map(OpenRow::caption),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
                 side(conflict.base()),
@@ -39,8 +43,8 @@ public final class ConflictViews {
     private static @Nullable Object value(@Nullable Object value) {
         return switch (value) {
             case null -> null;
-            case Node node -> RowViews.values(node.properties(), false);
-            case Edge edge -> RowViews.values(edge.properties(), false);
+            case Node node -> RowViews.values(node, false);
+            case Edge edge -> RowViews.values(edge, false);
             default -> Values.toJson(value, false);
         };
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -11,6 +12,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.service.BranchUseCases;
@@ -67,15 +69,73 @@ public final class GraphViews {
     }
 
     public static Schema schema(SchemaUseCases.SchemaAt at) {
+        boolean isOpen = at.schema().isOpen();
+        var nodes =
+                new ArrayList<Schema.NodeType>(
+                        isOpen
+                                ? List.of()
+                                : at.schema().nodes().stream().map(GraphViews::node).toList());
+        var edges =
+                new ArrayList<Schema.EdgeType>(
+                        isOpen
+                                ? List.of()
+                                : at.schema().edges().stream().map(GraphViews::edge).toList());
+        Optional<Map<String, Long>> counts =
+                at.observed().map(observed -> observed(observed, nodes, edges)).or(at::counts);
         return new Schema(
                 at.graph().entry().name(),
                 at.branch(),
                 at.commit().toString(),
                 at.schema().version(),
                 at.schema().toString(),
-                at.schema().nodes().stream().map(GraphViews::node).toList(),
-                at.schema().edges().stream().map(GraphViews::edge).toList(),
-                at.counts());
+                isOpen,
+                nodes,
+                edges,
+                counts);
+    }
+
+    /** Adds the labels and connections of an open graph as types, and returns their counts. */
+    private static Map<String, Long> observed(
+            ObservedSchema observed, List<Schema.NodeType> nodes, List<Schema.EdgeType> edges) {
+        var counts = new LinkedHashMap<String, Long>();
+        for (ObservedSchema.Label label : observed.labels()) {
+            nodes.add(
+                    new Schema.NodeType(
+                            label.name(),
+                            List.of(),
+                            properties(label.properties()),
+                            Optional.empty()));
+            counts.put(label.name(), label.count());
+        }
+        for (ObservedSchema.Connection each : observed.connections()) {
+            boolean isShared =
+                    counts.containsKey(each.type())
+                            || observed.connections().stream()
+                                            .filter(other -> other.type().equals(each.type()))
+                                            .count()
+                                    > 1;
+            String name =
+                    isShared ? String.join(":", each.from(), each.type(), each.to()) : each.type();
+            edges.add(
+                    new Schema.EdgeType(
+                            name,
+                            each.type(),
+                            true,
+                            List.of(),
+                            properties(each.properties()),
+                            Optional.empty(),
+                            each.from(),
+                            each.to()));
+            counts.put(name, each.count());
+        }
+        return counts;
+    }
+
+    private static List<Schema.Property> properties(Map<String, String> types) {
+        return types.entrySet().stream()
+                .map(each ->
+                        new Schema.Property(each.getKey(), each.getValue(), true, Optional.empty()))
+                .toList();
     }
 
     private static Schema.NodeType node(NodeType type) {
@@ -153,6 +213,7 @@ public final class GraphViews {
                         view.put(
                                 type,
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
+        view.remove(OpenRow.RETIRED);
         return view;
     }
 }

@@ -7,13 +7,17 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.service.RowUseCases;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, writes and changes to records of the API. */
@@ -50,61 +54,143 @@ public final class RowViews {
 
     public static FindResult.Row node(Node node, boolean safe) {
         return new FindResult.Row(
-                Optional.of(node.type().name()),
+                Optional.of(open(node).map(OpenRow::type).orElse(node.type().name())),
                 Optional.empty(),
                 null,
                 null,
                 key(node.key()),
                 Optional.of(String.valueOf(key(node.key()))),
                 node.version().toString(),
-                values(node.properties(), safe));
+                values(node, safe),
+                open(node).map(OpenRow::labels));
     }
 
     public static FindResult.Row edge(Edge edge, boolean safe) {
         return new FindResult.Row(
                 Optional.empty(),
-                Optional.of(edge.type().name()),
+                Optional.of(open(edge).map(OpenRow::type).orElse(edge.type().name())),
                 key(edge.from()),
                 key(edge.to()),
-                edge.key().isEmpty() ? null : key(edge.key()),
+                edge.key().isEmpty()
+                        ? null
+                        : key(open(edge).map(row -> List.<Object>of(row.id())).orElse(edge.key())),
                 Optional.empty(),
                 edge.version().toString(),
-                values(edge.properties(), safe));
+                values(edge, safe),
+                Optional.empty());
     }
 
+    /**
+     * The changes. In an open graph, the ends of relationships have captions if they are among
+     * them.
+     */
     public static List<History.Change> changes(List<Change> changes) {
-        return changes.stream().map(RowViews::change).toList();
+        return changes(changes, Map.of());
     }
 
-    private static History.Change change(Change change) {
-        String op =
-                switch (change.kind()) {
-                    case INSERTED -> "insert";
-                    case UPDATED -> "update";
-                    case DELETED -> "delete";
-                };
-        return switch (change) {
-            case Change.OfNode(_, EntityKey.NodeKey key, var before, var after) ->
-                    new History.Change(
-                            op,
-                            key.type(),
-                            "",
-                            key(key.key()),
-                            null,
-                            null,
-                            before.map(node -> values(node.properties(), false)),
-                            after.map(node -> values(node.properties(), false)));
-            case Change.OfEdge(_, EntityKey.EdgeKey key, var before, var after) ->
-                    new History.Change(
-                            op,
-                            "",
-                            key.type(),
-                            null,
-                            key(key.from()),
-                            key(key.to()),
-                            before.map(edge -> values(edge.properties(), false)),
-                            after.map(edge -> values(edge.properties(), false)));
+    /**
+     * @param ends the captions of further nodes of an open graph, by id
+     */
+    public static List<History.Change> changes(List<Change> changes, Map<Object, String> ends) {
+        var captions = new HashMap<>(ends);
+        for (Change each : changes) {
+            if (each instanceof Change.OfNode change) {
+                change.after()
+                        .or(change::before)
+                        .flatMap(RowViews::open)
+                        .ifPresent(row -> captions.put(row.id(), row.caption()));
+            }
+        }
+        return changes.stream()
+                .filter(change -> !change.key().type().equals(OpenRow.RETIRED))
+                .map(change ->
+                        switch (change) {
+                            case Change.OfNode node -> change(node);
+                            case Change.OfEdge edge -> change(edge, captions);
+                        })
+                .toList();
+    }
+
+    private static History.Change change(Change.OfNode change) {
+        Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
+        return new History.Change(
+                op(change),
+                row.map(OpenRow::type).orElse(change.key().type()),
+                "",
+                key(change.key().key()),
+                null,
+                null,
+                change.before().map(node -> values(node, false)),
+                change.after().map(node -> values(node, false)),
+                row.map(found ->
+                        new History.ChangedEntity(
+                                found.caption(),
+                                change.before().flatMap(RowViews::open).map(OpenRow::labels),
+                                change.after().flatMap(RowViews::open).map(OpenRow::labels))));
+    }
+
+    private static History.Change change(Change.OfEdge change, Map<Object, String> captions) {
+        EntityKey.EdgeKey key = change.key();
+        Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
+        Function<List<Object>, String> end =
+                id -> captions.getOrDefault(id.getFirst(), id.getFirst().toString());
+        return new History.Change(
+                op(change),
+                "",
+                row.map(OpenRow::type).orElse(key.type()),
+                row.map(found -> found.id().toString()).orElse(null),
+                key(key.from()),
+                key(key.to()),
+                change.before().map(edge -> values(edge, false)),
+                change.after().map(edge -> values(edge, false)),
+                row.map(found ->
+                        new History.ChangedEntity(
+                                "%s -[%s]-> %s"
+                                        .formatted(
+                                                end.apply(key.from()),
+                                                found.type(),
+                                                end.apply(key.to())),
+                                Optional.empty(),
+                                Optional.empty())));
+    }
+
+    private static String op(Change change) {
+        return switch (change.kind()) {
+            case INSERTED -> "insert";
+            case UPDATED -> "update";
+            case DELETED -> "delete";
         };
+    }
+
+    static Optional<OpenRow> open(Node node) {
+        return OpenRow.isOpen(node.type())
+                ? Optional.of(OpenRow.of(node.values()))
+                : Optional.empty();
+    }
+
+    static Optional<OpenRow> open(Edge edge) {
+        return OpenRow.isOpen(edge.type())
+                ? Optional.of(OpenRow.of(edge.values()))
+                : Optional.empty();
+    }
+
+    static Map<String, @Nullable Object> values(Node node, boolean safe) {
+        return open(node)
+                .map(row -> values(row, safe))
+                .orElseGet(() -> values(node.properties(), safe));
+    }
+
+    static Map<String, @Nullable Object> values(Edge edge, boolean safe) {
+        return open(edge)
+                .map(row -> values(row, safe))
+                .orElseGet(() -> values(edge.properties(), safe));
+    }
+
+    private static Map<String, @Nullable Object> values(OpenRow row, boolean safe) {
+        var view = new LinkedHashMap<String, @Nullable Object>();
+        ((Map<?, ?>) Objects.requireNonNull(Values.toJson(row.properties(), safe)))
+                .forEach((name, value) -> view.put(name.toString(), value));
+        return view;
     }
 
     /** A single value as itself, a composite key as a list. */
@@ -117,7 +203,7 @@ public final class RowViews {
         return values;
     }
 
-    public static Map<String, @Nullable Object> values(
+    private static Map<String, @Nullable Object> values(
             Map<String, @Nullable Object> properties, boolean safe) {
         var view = new LinkedHashMap<String, @Nullable Object>();
         properties.forEach((name, value) -> view.put(name, Values.toJson(value, safe)));

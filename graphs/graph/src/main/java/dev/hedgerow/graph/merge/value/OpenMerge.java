@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.open;
+package dev.hedgerow.graph.merge.value;
 
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.merge;
+package dev.hedgerow.graph.merge.value;
 
 import dev.hedgerow.schema.Property.MergePolicy;
 import java.math.BigDecimal;
@@ -14,10 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a merge policy to two values that differ from each other and from the base. */
-final class MergedValue {
+public final class MergedValue {
     private MergedValue() {}
 
-    static @Nullable Object of(MergePolicy policy, @Nullable Object ours, @Nullable Object theirs) {
+    public static @Nullable Object of(
+            MergePolicy policy, @Nullable Object ours, @Nullable Object theirs) {
         return switch (policy) {
             case OURS, MANUAL -> ours;
             case THEIRS -> theirs;

@@ -1,0 +1,291 @@
+package dev.hedgerow.columns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeConflict.Kind;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Stores;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Merges of open graphs, in one transaction and as bulk loads. */
+@ParameterizedClass(name = "bulk: {0}")
+@ValueSource(booleans = {false, true})
+class OpenMergeTest {
+    private static final MergeRequest MERGE = MergeRequest.of("dev", "main", "ann");
+    private static final String UNIQUE = "node P { mail: Any? @unique }";
+
+    private final Environment environment = Environment.system();
+    private final Store store =
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
+
+    @Parameter private boolean isBulk;
+    @TempDir private Path folder;
+    private int graphs;
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    /** A graph with a statement before the fork, and one on each branch. */
+    private OpenStore forked(String rules, String base, String ours, String theirs) {
+        var open =
+                OpenStore.create(
+                        store,
+                        new GraphVersions(environment.clock(), 64 << 20),
+                        "g" + graphs++,
+                        rules,
+                        isBulk
+                                ? new LoadRequest.Limits(folder, -1, 2_000)
+                                : LoadRequest.Limits.temporary());
+        run(open, "main", base);
+        open.graph().createBranch(CreateBranch.of("dev", "ann"));
+        run(open, "main", ours);
+        run(open, "dev", theirs);
+        return open;
+    }
+
+    private static void run(OpenStore open, String branch, String statements) {
+        Stream.of(statements.split(";", -1))
+                .filter(each -> !each.isBlank())
+                .forEach(each -> open.run(branch, each));
+    }
+
+    private static String merged(OpenStore open, MergeRequest request, String query) {
+        assertThat(open.graph().merge(request)).isInstanceOf(MergeOutcome.Merged.class);
+        return open.run("main", query).toString();
+    }
+
+    private static List<MergeConflict> conflicts(OpenStore open) {
+        return open.graph().previewMerge(MERGE, MergePreview.Page.FIRST).conflicts();
+    }
+
+    @Test
+    void branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth() {
+        var open =
+                forked(
+                        "",
+                        "",
+                        "MERGE (a:A {k: 1}) MERGE (b:B {k: 1}) MERGE (a)-[:R]->(b) CREATE (a)-[:OURS]->(b)",
+                        "MERGE (a:A {k: 1.0}) MERGE (b:B {k: 1}) MERGE (a)-[:R]->(b) CREATE (a)-[:THEIRS]->(b)");
+
+        assertThat(
+                        merged(
+                                open,
+                                MERGE,
+                                "MATCH (a:A)-[r]->(:B) WITH a, r ORDER BY type(r) RETURN a.k, collect(type(r))"))
+                .isEqualTo("[[1, [OURS, R, THEIRS]]]");
+    }
+
+    @Test
+    void equalChildrenOfDifferentParentsStayTwoNodes() {
+        String child = "MATCH (p:P {k: %d}) MERGE (p)-[:HAS]->(:Child {name: 'x'})";
+        var open =
+                forked(
+                        "",
+                        "CREATE (:P {k: 1}), (:P {k: 2})",
+                        child.formatted(1),
+                        child.formatted(2));
+
+        assertThat(merged(open, MERGE, "MATCH (c:Child) RETURN count(c)")).isEqualTo("[[2]]");
+    }
+
+    @Test
+    void nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt() {
+        var open =
+                forked(
+                        "",
+                        "MERGE (:A {k: 'a'}); MATCH (n) SET n.k = 'b'",
+                        "MATCH (n) DELETE n; MERGE (:A {k: 'a'})",
+                        "MATCH (n) SET n.ofB = true");
+
+        assertThat(conflicts(open))
+                .extracting(MergeConflict::kind)
+                .containsExactly(Kind.DELETED_AND_CHANGED);
+        assertThat(
+                        merged(
+                                open,
+                                MERGE.otherwise(new Resolution.Theirs()),
+                                "MATCH (n) RETURN n.k, n.ofB ORDER BY n.k"))
+                .isEqualTo("[[a, null], [b, true]]");
+    }
+
+    @Test
+    void labelsAreFlagsAndPropertiesMergeByName() {
+        var open =
+                forked(
+                        "",
+                        "CREATE (:A:B {x: 0, y: 0, z: 0})",
+                        "MATCH (n) REMOVE n:B, n.z SET n.x = 1",
+                        "MATCH (n) SET n:C, n.y = 2");
+
+        assertThat(merged(open, MERGE, "MATCH (n) RETURN labels(n), n.x, n.y, n.z"))
+                .isEqualTo("[[[A, C], 1, 2, null]]");
+    }
+
+    @Test
+    void conflictsOfOneLabelAndPropertyTakeOneResolutionOrAPolicy() {
+        String create = "UNWIND [1, 2] AS k MERGE (n:A {k: k}) SET n.created = %d";
+        var open = forked("", "", create.formatted(20), create.formatted(10));
+        var declared =
+                forked(
+                        "node A { created: Any? @merge(min) }",
+                        "",
+                        create.formatted(20),
+                        create.formatted(10));
+
+        assertThat(conflicts(open))
+                .extracting(MergeConflict::problem)
+                .containsExactlyInAnyOrder(
+                        "A {k: 1}: both branches changed created",
+                        "A {k: 2}: both branches changed created");
+        assertThat(
+                        merged(
+                                open,
+                                MERGE.resolving(Map.of(":A.created", new Resolution.Theirs())),
+                                "MATCH (n) RETURN n.created"))
+                .isEqualTo("[[10], [10]]");
+        assertThat(merged(declared, MERGE, "MATCH (n) RETURN n.created")).isEqualTo("[[10], [10]]");
+    }
+
+    @Test
+    void constraintThatBothBranchesCreatedKnowsTheValuesOfBoth() {
+        var open = forked("", "", "CREATE (:P {mail: 'ours'})", "CREATE (:P {mail: 'theirs'})");
+        open.migrate("main", "node Q { q: Any? @unique }\n" + UNIQUE);
+        open.migrate("dev", UNIQUE);
+
+        assertThat(merged(open, MERGE, "MATCH (n) RETURN count(n)")).isEqualTo("[[2]]");
+        for (String mail : List.of("ours", "theirs")) {
+            assertThatThrownBy(() -> open.run("main", "CREATE (:P {mail: '%s'})".formatted(mail)))
+                    .hasMessageContaining(mail);
+        }
+    }
+
+    @Test
+    void twoIdsWithOneUniqueValueAreADuplicateThatNoPolicyResolves() {
+        var open =
+                forked(
+                        UNIQUE,
+                        "",
+                        "CREATE (:P {name: 'Ann'}); MATCH (p) SET p.mail = 'a@x'",
+                        "CREATE (:P {mail: 'a@x'})");
+
+        assertThat(conflicts(open)).extracting(MergeConflict::kind).containsExactly(Kind.DUPLICATE);
+        assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Theirs())))
+                .isInstanceOf(MergeOutcome.Conflicts.class);
+    }
+
+    @Test
+    void constraintOfOneBranchFindsTheDuplicatesOfBoth() {
+        var open = forked("", "", "CREATE (:P {mail: 'a@x'})", "CREATE (:P {mail: 'a@x'})");
+        open.migrate("dev", UNIQUE);
+
+        assertThat(conflicts(open)).extracting(MergeConflict::kind).containsExactly(Kind.DUPLICATE);
+    }
+
+    private static String statement(Random random) {
+        String node =
+                "(a:%s {k: %d})".formatted(random.nextBoolean() ? "A" : "B", random.nextInt(3));
+        String property = "p" + random.nextInt(3);
+        return switch (random.nextInt(10)) {
+            case 0, 1 -> "MERGE %s SET a.%s = %d".formatted(node, property, random.nextInt(3));
+            case 2 -> "MATCH %s REMOVE a.%s".formatted(node, property);
+            case 3 -> "MATCH %s SET a:L%d".formatted(node, random.nextInt(2));
+            case 4 -> "MATCH %s REMOVE a:L%d".formatted(node, random.nextInt(2));
+            case 5, 6 ->
+                    "MERGE %s MERGE (b:A {k: %d}) MERGE (a)-[r:R]->(b) SET r.%s = %d"
+                            .formatted(node, random.nextInt(3), property, random.nextInt(3));
+            case 7 -> "MATCH %s-[r]->() DELETE r".formatted(node);
+            case 8 -> "MATCH %s SET a.k = %d".formatted(node, random.nextInt(3));
+            default -> "MATCH %s DETACH DELETE a".formatted(node);
+        };
+    }
+
+    /** Every fact of a branch: the existence of an entity, each label and each property. */
+    private static Map<String, Object> facts(OpenStore open, String branch) {
+        var facts = new TreeMap<String, Object>();
+        String all =
+                "MATCH (n) RETURN elementId(n) AS id, labels(n) AS l, properties(n) AS p UNION ALL MATCH (a)-[r]->(b) RETURN elementId(a) + elementId(r) + elementId(b) AS id, [type(r)] AS l, properties(r) AS p";
+        for (List<@Nullable Object> row : open.run(branch, all)) {
+            facts.put(row.get(0) + "", true);
+            ((List<?>) Objects.requireNonNull(row.get(1)))
+                    .forEach(label -> facts.put(row.get(0) + ":" + label, true));
+            ((Map<?, ?>) Objects.requireNonNull(row.get(2)))
+                    .forEach((name, value) -> facts.put(row.get(0) + "." + name, value));
+        }
+        return facts;
+    }
+
+    @Test
+    void randomBranchesMergeFactByFact() {
+        long seed = Long.getLong("seed", System.nanoTime());
+        var random = new Random(seed);
+        int compared = 0;
+        for (int round = 0; round < 60; round++) {
+            Supplier<String> some =
+                    () ->
+                            Stream.generate(() -> statement(random))
+                                    .limit(6)
+                                    .collect(Collectors.joining(";"));
+            var open = forked("", some.get() + ";" + some.get(), "", "");
+            Map<String, Object> base = facts(open, "main");
+            run(open, "main", some.get());
+            run(open, "dev", some.get());
+            Map<String, Object> expected = facts(open, "main");
+            Map<String, Object> theirs = facts(open, "dev");
+            Stream.concat(base.keySet().stream(), theirs.keySet().stream())
+                    .filter(fact -> !Objects.equals(base.get(fact), theirs.get(fact)))
+                    .forEach(fact -> expected.compute(fact, (_, _) -> theirs.get(fact)));
+            boolean isByFacts =
+                    conflicts(open).stream().allMatch(each -> each.kind() == Kind.PROPERTY);
+
+            MergeOutcome outcome =
+                    open.graph()
+                            .merge(
+                                    MERGE.otherwise(
+                                            isByFacts
+                                                    ? new Resolution.Theirs()
+                                                    : new Resolution.Ours()));
+
+            assertThat(outcome)
+                    .as("seed %d, round %d", seed, round)
+                    .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+            var rebuilt =
+                    new OpenStore(
+                            store,
+                            open.graph(),
+                            new GraphVersions(environment.clock(), 64 << 20),
+                            environment);
+            assertThat(facts(open, "main"))
+                    .as("seed %d, round %d", seed, round)
+                    .isEqualTo(isByFacts ? expected : facts(rebuilt, "main"));
+            compared += isByFacts ? 1 : 0;
+        }
+        assertThat(compared).as("seed %d", seed).isGreaterThan(20);
+    }
+}

@@ -1,0 +1,248 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeConflict.Side;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.migration.DroppedWrites;
+import dev.hedgerow.graph.migration.RowConverter;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conflicts of one merge: their resolutions, their number, and one page of those without a
+ * resolution, ordered by id.
+ */
+final class Conflicts {
+    private final boolean isOfBranches;
+    private final RowMapper rowMapper;
+    private final Map<String, Resolution> resolutions;
+    private final @Nullable Resolution otherwise;
+    private final Violations violations;
+    private final TreeMap<String, ConflictRow> conflicts = new TreeMap<>();
+    private final MergePreview.Page listing;
+    private @Nullable String last;
+    private long total;
+
+    Conflicts(
+            RowMapper rowMapper,
+            MergeRequest request,
+            Violations violations,
+            MergePreview.Page listing) {
+        this.isOfBranches = request.source() == MergeRequest.Source.BRANCH;
+        this.rowMapper = rowMapper;
+        this.resolutions = request.resolutions();
+        this.otherwise = request.otherwise().orElse(null);
+        this.violations = violations;
+        this.listing = listing;
+    }
+
+    /**
+     * A conflict with its row.
+     *
+     * @param property its number, or {@link RowVersions#WHOLE_ROW}
+     */
+    record ConflictRow(MergeConflict conflict, RowVersions row, int property) {}
+
+    /** The listed conflicts, ordered by id. */
+    List<ConflictRow> listed() {
+        return List.copyOf(conflicts.values());
+    }
+
+    /** The number of all conflicts, including those that are not listed. */
+    long total() {
+        return total;
+    }
+
+    String digest(RowVersions row, int property) {
+        return ConflictDigest.of(rowMapper.of(row.ref()), row, property);
+    }
+
+    /** The same conflict can be found several times in a row. */
+    void add(String id, Supplier<ConflictRow> conflict) {
+        if (id.equals(last) || conflicts.containsKey(id)) {
+            return;
+        }
+        last = id;
+        total++;
+        boolean isListed =
+                listing.conflicts() > 0
+                        && listing.after().filter(after -> id.compareTo(after) <= 0).isEmpty()
+                        && (conflicts.size() < listing.conflicts()
+                                || id.compareTo(conflicts.lastKey()) < 0);
+        if (isListed) {
+            ConflictRow listed = conflict.get();
+            Sizes.charge(listed.row().bytes());
+            conflicts.put(id, listed);
+            if (conflicts.size() > listing.conflicts()) {
+                Sizes.refund(conflicts.pollLastEntry().getValue().row().bytes());
+            }
+        }
+    }
+
+    /**
+     * The choice for a conflict; null if there is none for its present values.
+     *
+     * @param digest of the three values
+     */
+    Resolution.@Nullable Choice choice(String id, Supplier<String> digest) {
+        Resolution resolution = resolutions.getOrDefault(id, otherwise);
+        if (resolution instanceof Resolution.Decision(String seen, Resolution.Choice choice)) {
+            if (seen.equals(digest.get())) {
+                return choice;
+            }
+            resolution = otherwise;
+        }
+        return resolution instanceof Resolution.Choice choice ? choice : null;
+    }
+
+    /** Whether the request names this conflict. */
+    boolean isResolved(String id) {
+        return resolutions.containsKey(id);
+    }
+
+    /** A write to a dropped part is a conflict that only the side of the drop can win. */
+    void dropped(DroppedWrites.Write write, boolean byOurs) {
+        int number = write.property().map(Property::number).orElse(RowVersions.WHOLE_ROW);
+        Map<Integer, Object> other = write.property().isEmpty() ? null : Map.of();
+        var row =
+                new RowVersions(
+                        write.ref(),
+                        write.base(),
+                        byOurs ? write.values() : other,
+                        byOurs ? other : write.values());
+        EntityKey key = write.rows().key(write.ref());
+        String id = key + write.property().map(property -> "." + property.name()).orElse("");
+        String digest = ConflictDigest.of(write.rows().of(write.ref()), row, number);
+        String problem =
+                "%s: %s was %s"
+                        .formatted(
+                                key,
+                                write.property().map(Property::name).orElse("it"),
+                                (write.property().isEmpty()
+                                                ? "changed %s, and its type was dropped or got a new key %s"
+                                                : "set %s and dropped %s")
+                                        .formatted(
+                                                byOurs ? "here" : "there",
+                                                byOurs ? "there" : "here"));
+        Function<@Nullable Map<Integer, Object>, Side> side =
+                values -> {
+                    Map<Integer, Object> shown = RowConverter.shown(JoinedRow.settled(values));
+                    return Side.of(
+                            shown == null || write.property().isEmpty()
+                                    ? write.rows().entity(write.ref(), shown)
+                                    : shown.get(number));
+                };
+        Resolution.Choice choice = choice(id, () -> digest);
+        if (choice == null) {
+            add(
+                    id,
+                    () ->
+                            new ConflictRow(
+                                    new MergeConflict(
+                                            id,
+                                            MergeConflict.Kind.DROPPED_AND_CHANGED,
+                                            key,
+                                            write.property().map(Property::name),
+                                            side.apply(row.base()),
+                                            side.apply(row.ours()),
+                                            side.apply(row.theirs()),
+                                            digest,
+                                            problem,
+                                            Optional.empty()),
+                                    row,
+                                    number));
+        } else if (!(byOurs
+                ? choice instanceof Resolution.Theirs
+                : choice instanceof Resolution.Ours)) {
+            violations.add(
+                    id,
+                    "the merged schema has no place for this write",
+                    "choose %s to discard it, and write it again afterwards: its type or property was dropped, or the key has changed"
+                            .formatted(byOurs ? "theirs" : "ours"));
+        }
+    }
+
+    /** The entity for people. The key of an open graph's entity tells them nothing. */
+    String caption(RowVersions row) {
+        return open(row).map(OpenRow::caption).orElseGet(() -> rowMapper.key(row.ref()).toString());
+    }
+
+    /** An open graph's entity as ours has it, or else theirs. */
+    Optional<OpenRow> open(RowVersions row) {
+        return Optional.ofNullable(row.ours() == null ? row.theirs() : row.ours())
+                .filter(_ -> rowMapper.of(row.ref()).isOpen())
+                .map(OpenRow::of);
+    }
+
+    /**
+     * Takes two nodes with the same unique values as a conflict, if each has them from another
+     * side.
+     */
+    BiPredicate<Ref, Ref> duplicates(Function<Ref, RowVersions> read) {
+        return (one, other) ->
+                isOfBranches
+                        && one instanceof Ref.NodeRef
+                        && rowMapper.of(one).isOpen()
+                        && (duplicate(read.apply(one), read.apply(other))
+                                || duplicate(read.apply(other), read.apply(one)));
+    }
+
+    private boolean duplicate(RowVersions our, RowVersions their) {
+        TypeRowCodec codec = rowMapper.of(our.ref());
+        Optional<Tuple> values =
+                codec.uniques().stream()
+                        .flatMap(rule ->
+                                codec
+                                        .unique(rule, our.ref(), our.ours())
+                                        .filter(taken ->
+                                                codec.unique(rule, their.ref(), their.theirs())
+                                                        .equals(Optional.of(taken)))
+                                        .stream())
+                        .findFirst();
+        var row = new RowVersions(their.ref(), null, our.ours(), their.theirs());
+        EntityKey key = rowMapper.key(their.ref());
+        String id = key + "=" + rowMapper.key(our.ref());
+        values.ifPresent(taken ->
+                add(
+                        id,
+                        () ->
+                                new ConflictRow(
+                                        new MergeConflict(
+                                                id,
+                                                MergeConflict.Kind.DUPLICATE,
+                                                key,
+                                                Optional.empty(),
+                                                Side.of(null),
+                                                Side.of(rowMapper.entity(our.ref(), our.ours())),
+                                                Side.of(
+                                                        rowMapper.entity(
+                                                                their.ref(), their.theirs())),
+                                                digest(row, RowVersions.WHOLE_ROW),
+                                                "%s: each branch has its own node with the %s; unify them"
+                                                        .formatted(
+                                                                caption(row),
+                                                                codec.describe(taken)),
+                                                open(row)),
+                                        row,
+                                        RowVersions.WHOLE_ROW)));
+        return values.isPresent();
+    }
+}

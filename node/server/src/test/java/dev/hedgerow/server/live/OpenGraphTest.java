@@ -1,0 +1,221 @@
+package dev.hedgerow.server.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Open graphs over HTTP. */
+@Timeout(300)
+final class OpenGraphTest {
+    private static final String GRAPH = "/v1/graphs/g";
+    private static final String UNIQUE = "CREATE CONSTRAINT FOR (p:P) REQUIRE p.mail IS UNIQUE";
+
+    @TempDir Path folder;
+
+    private LiveServer started(String... statements) throws IOException {
+        var server = new LiveServer(folder);
+        ok(server.post("/v1/graphs", Map.of("name", "g")));
+        List.of(statements).forEach(each -> rows(server, "main", each));
+        ok(server.post(GRAPH + "/branches", Map.of("name", "dev")));
+        return server;
+    }
+
+    private static JsonNode ok(Answer answer) {
+        assertThat(answer.status()).as(answer.body()).isLessThan(300);
+        return answer.json();
+    }
+
+    private static JsonNode rows(LiveServer server, String at, String cypher) {
+        return ok(server.post(GRAPH + "/query", Map.of("cypher", cypher, "at", at))).get("rows");
+    }
+
+    private static String text(JsonNode json) {
+        return json.toString().replace("\\\"", "").replace("\"", "");
+    }
+
+    @Test
+    void answersShowLabelsAndCaptionsAndNoSystemTypes() throws IOException {
+        try (var server =
+                started("MERGE (a:P:Q {name: 'Ada'}) MERGE (b:P {name: 'Bob'}) CREATE ({x: 1})")) {
+            rows(
+                    server,
+                    "dev",
+                    "MATCH (a:Q), (b {name: 'Bob'}) CREATE (a)-[:KNOWS {since: date('2020-01-01')}]->(b) SET a.name = 'Ida' REMOVE a:Q");
+            JsonNode ida = rows(server, "dev", "MATCH (n {name: 'Ida'}) RETURN n").at("/0/0");
+            JsonNode diff = ok(server.get(GRAPH + "/diff?from=main&to=dev"));
+            JsonNode schema = ok(server.get(GRAPH + "/schema?at=dev&counts=true"));
+
+            assertThat(text(ida.get("caption"))).isEqualTo("P {name: Ida}");
+            assertThat(text(rows(server, "dev", "MATCH (n {x: 1}) RETURN n").at("/0/0/labels")))
+                    .isEqualTo("[]");
+            assertThat(diff.get("changes"))
+                    .extracting(change -> text(change.get("entity")) + text(change.get("data")))
+                    .containsExactly(
+                            "{caption:P {name: Ida},labelsBefore:[P,Q],labels:[P]}{name:Ida}",
+                            "{caption:P {name: Ida} -[KNOWS]-> P {name: Bob}}{since:{$date:2020-01-01}}");
+            assertThat(text(schema.get("counts"))).isEqualTo("{P:2,KNOWS:1}");
+            assertThat(text(schema.at("/edges/0/properties")))
+                    .isEqualTo("[{name:since,type:Date,nullable:true}]");
+            assertThat(diff + server.get(GRAPH).body() + server.get(GRAPH + "/log?on=dev").body())
+                    .doesNotContain("Retired");
+            String key = ida.get("key").asString();
+            assertThat(ok(server.get(GRAPH + "/nodes/P/" + key + "/history?on=dev")).get("commits"))
+                    .hasSize(2);
+            assertThat(text(ok(server.get(GRAPH + "/nodes/Q/" + key)).at("/node/properties")))
+                    .isEqualTo("{name:Ada}");
+            assertThat(server.get(GRAPH + "/nodes/Q/" + key + "?at=dev").status()).isEqualTo(404);
+            assertThat(rows(server, "dev", "CALL db.schema.visualization()")).hasSize(1);
+        }
+    }
+
+    @Test
+    void unifiedDuplicatesMergeWithThePropertiesAndRelationshipsOfBoth() throws IOException {
+        try (var server = started(UNIQUE, "MERGE (:Town {name: 'Ulm'})")) {
+            String link =
+                    "MATCH (t:Town), (a:P {mail: 'a'}), (b:P {mail: 'b'}) MERGE (a)-[:IN]->(t) MERGE (a)-[:KNOWS]->(b) CREATE (a)-[:%s]->(a)";
+            rows(server, "main", "UNWIND ['a', 'b'] AS m MERGE (p:P {name: m}) RETURN p");
+            rows(server, "main", "MATCH (p:P) SET p.mail = p.name");
+            rows(server, "main", link.formatted("OURS"));
+            rows(
+                    server,
+                    "dev",
+                    "UNWIND ['a', 'b'] AS m CREATE (:P:Dev {mail: m, born: date('2000-01-01'), score: 1.0})");
+            rows(server, "dev", link.formatted("THEIRS"));
+            String id =
+                    ok(server.post(GRAPH + "/merge/preview", Map.of("from", "dev")))
+                            .at("/conflicts/0/entity")
+                            .asString();
+            var chosen =
+                    server.post(
+                            GRAPH + "/merge",
+                            Map.of(
+                                    "from",
+                                    "dev",
+                                    "resolutions",
+                                    List.of(Map.of("entity", id, "take", "ours"))));
+            assertThat(chosen.text("detail")).contains("No side can be chosen");
+
+            JsonNode first =
+                    ok(
+                            server.post(
+                                    GRAPH + "/merge/unify",
+                                    Map.of("from", "dev"),
+                                    "Idempotency-Key",
+                                    "k"));
+            JsonNode repeated =
+                    ok(
+                            server.post(
+                                    GRAPH + "/merge/unify",
+                                    Map.of("from", "dev"),
+                                    "Idempotency-Key",
+                                    "k"));
+            JsonNode next = ok(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")));
+            ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
+
+            assertThat(repeated.get("counts")).isNotEmpty().isEqualTo(first.get("counts"));
+            assertThat(next.get("counts")).isEmpty();
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "main",
+                                            "MATCH (p:P:Dev) RETURN p.name, p.mail, p.born.year, p.score ORDER BY p.name")))
+                    .isEqualTo("[[a,a,2000,1.0],[b,b,2000,1.0]]");
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "main",
+                                            "MATCH ({name: 'a'})-[r]->(m) RETURN type(r), m.name ORDER BY type(r)")))
+                    .isEqualTo("[[IN,Ulm],[KNOWS,b],[OURS,a],[THEIRS,a]]");
+        }
+    }
+
+    @Test
+    void rowsWithoutIdsGetThoseOfMerge() throws IOException {
+        try (var server = started(UNIQUE)) {
+            rows(server, "dev", "MERGE (:P {mail: 'a'}) MERGE (:Town {name: 'Ulm'})");
+            String file =
+                    """
+                    {"type": "Node", "data": {"labels": ["P"], "properties": {"mail": "a"}}}
+                    {"type": "Node", "data": {"labels": ["Town"], "identity": [":Town", ".name"], "properties": {"name": "Ulm"}}}
+                    """;
+            ok(server.post(GRAPH + "/load", file, "Content-Type", "application/x-ndjson"));
+
+            String ids = "MATCH (n) RETURN elementId(n) AS id ORDER BY id";
+            assertThat(rows(server, "main", ids)).hasSize(2).isEqualTo(rows(server, "dev", ids));
+        }
+    }
+
+    @Test
+    void thirtyConcurrentIndexesAreCreatedBesideWriters() throws IOException {
+        try (var server = started();
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var all =
+                    IntStream.range(0, 60)
+                            .mapToObj(i ->
+                                    CompletableFuture.runAsync(
+                                            () ->
+                                                    rows(
+                                                            server,
+                                                            "main",
+                                                            i % 2 == 0
+                                                                    ? "CREATE INDEX FOR (n:L%d) ON (n.p%1$d)"
+                                                                            .formatted(i)
+                                                                    : "MERGE (:L%d {p%1$d: 1})"
+                                                                            .formatted(i - 1)),
+                                            threads))
+                            .toList();
+            all.forEach(CompletableFuture::join);
+
+            assertThat(rows(server, "main", "SHOW RANGE INDEXES")).hasSize(30);
+            assertThat(rows(server, "main", "MATCH (n) RETURN n")).hasSize(30);
+        }
+    }
+
+    @Test
+    void erasedNodeIsInNoFile() throws IOException {
+        String marker = "kQ7x2-marker";
+        try (var server =
+                started(
+                        UNIQUE,
+                        "MERGE (p:P {mail: '%s-mail'}) SET p.note = '%1$s-note' CREATE (p)-[:R {why: '%1$s-why'}]->(:Other)"
+                                .formatted(marker))) {
+            rows(server, "dev", "MATCH (p:P) SET p.mail = '%s-new'".formatted(marker));
+            String id =
+                    rows(server, "main", "MATCH (p:P) RETURN elementId(p)").at("/0/0").asString();
+            server.ended(ok(server.post(GRAPH + "/compact", null)).get("id").asString());
+            assertThat(FileSearch.filesWith(server.data(), marker)).isNotEmpty();
+
+            JsonNode ended =
+                    server.ended(
+                            ok(server.post(
+                                            GRAPH + "/erase",
+                                            Map.of("type", "Node", "key", List.of(id))))
+                                    .get("id")
+                                    .asString());
+
+            assertThat(ended.get("state").asString()).as(ended.toString()).isEqualTo("succeeded");
+            assertThat(FileSearch.filesWith(server.data(), marker)).isEmpty();
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "dev",
+                                            "MATCH (n) OPTIONAL MATCH (n)-[r]-() RETURN labels(n), r")))
+                    .isEqualTo("[[[Other],null]]");
+        }
+    }
+}

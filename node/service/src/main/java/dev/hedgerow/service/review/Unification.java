@@ -1,0 +1,206 @@
+package dev.hedgerow.service.review;
+
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Values;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows that resolve the duplicates of a merge, as a commit on the merged branch: its node takes
+ * the id of the target branch's node, with its labels, properties and relationships. Afterwards
+ * both branches have created one entity, and the merge joins it name by name.
+ */
+public final class Unification {
+    /** No further duplicate is taken once so many relationships move. */
+    private static final int RELATIONSHIPS_MAX = 20_000;
+
+    private static final SourceLocation PLACE = new SourceLocation("unify", 1);
+
+    private final GraphView view;
+    private final CommitTimestamp head;
+    private final EdgeType relationships;
+
+    /** The new id of each node that moves. */
+    private final Map<Object, UUID> moved = new HashMap<>();
+
+    private final Set<UUID> targets = new HashSet<>();
+
+    /** The targets that the branch has already. */
+    private final Set<UUID> present = new HashSet<>();
+
+    private final Map<EntityKey, Edge> edges = new LinkedHashMap<>();
+    private final List<Row> rows = new ArrayList<>();
+
+    private Unification(GraphView view, CommitTimestamp head) {
+        this.head = head;
+        this.view = view;
+        this.relationships = view.schema().edges().getFirst();
+    }
+
+    /**
+     * Finds the rows for the first duplicates of a merge. A node takes part in one of them; its
+     * others are found again.
+     *
+     * @throws HedgerowException INVALID_REQUEST for a graph with a schema
+     */
+    public static Unification of(Graph graph, MergeRequest merge) {
+        if (!graph.schema(merge.from()).isOpen()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The graph %s has a schema, so keys identify its nodes and it has no duplicates"
+                            .formatted(graph.entry().name()));
+        }
+        Optional<String> after = Optional.empty();
+        while (true) {
+            MergePreview preview =
+                    graph.previewMerge(
+                            merge,
+                            new MergePreview.Page(
+                                    MergePreview.Page.FIRST.changes(),
+                                    MergeConflict.LISTED_MAX,
+                                    after));
+            try (GraphView view = graph.view(new ViewAddress.AtCommit(preview.from()))) {
+                var found = new Unification(view, preview.from());
+                found.move(preview.conflicts());
+                if (!found.rows.isEmpty()
+                        || preview.conflicts().size() < MergeConflict.LISTED_MAX) {
+                    return found;
+                }
+            }
+            after = Optional.of(preview.conflicts().getLast().id());
+        }
+    }
+
+    /** The commit of the merged branch that the rows apply to. */
+    public CommitTimestamp head() {
+        return head;
+    }
+
+    /** Empty if the merge has no duplicates. */
+    public List<Row> rows() {
+        return List.copyOf(rows);
+    }
+
+    private void move(List<MergeConflict> conflicts) {
+        for (MergeConflict each : conflicts) {
+            if (each.kind() == MergeConflict.Kind.DUPLICATE
+                    && edges.size() < RELATIONSHIPS_MAX
+                    && each.ours().value() instanceof Node ours
+                    && each.theirs().value() instanceof Node theirs) {
+                move(theirs, OpenRow.of(ours.values()));
+            }
+        }
+        moveRelationships();
+    }
+
+    private void move(Node node, OpenRow target) {
+        OpenRow own = OpenRow.of(node.values());
+        if (Stream.of(own.id(), target.id())
+                .anyMatch(id -> moved.containsKey(id) || targets.contains(id))) {
+            return;
+        }
+        moved.put(own.id(), target.id());
+        targets.add(target.id());
+        Optional<OpenRow> before =
+                view.node(EntityKey.NodeKey.of(OpenRow.NODE, target.id()))
+                        .map(found -> OpenRow.of(found.values()));
+        var labels = new LinkedHashSet<String>();
+        var properties = new HashMap<String, Object>();
+        for (OpenRow each : Stream.concat(before.stream(), Stream.of(own)).toList()) {
+            labels.addAll(each.labels());
+            properties.putAll(each.properties());
+        }
+        before.ifPresent(_ -> present.add(target.id()));
+        var after =
+                new OpenRow(
+                        target.id(),
+                        List.copyOf(labels),
+                        target.identity(),
+                        new OpenValues.ByName(properties));
+        rows.add(node(RowOperation.DELETE, OpenRow.NODE, Map.of("id", own.id())));
+        rows.add(
+                node(
+                        RowOperation.UPSERT,
+                        OpenRow.NODE,
+                        new Node(
+                                        node.type(),
+                                        List.of(after.id()),
+                                        after.values(true),
+                                        node.version())
+                                .properties()));
+        if (target.losesIdentityTo(after)) {
+            rows.add(node(RowOperation.UPSERT, OpenRow.RETIRED, Map.of("id", target.id())));
+        }
+        view.outgoing(node.entity(), relationships).forEach(edge -> edges.put(edge.entity(), edge));
+        view.incoming(node.entity(), relationships).forEach(edge -> edges.put(edge.entity(), edge));
+    }
+
+    /**
+     * A relationship gets the id that {@code MERGE} gives it between its new ends, unless another
+     * one could have that id.
+     */
+    private void moveRelationships() {
+        var identities = new HashSet<List<Object>>();
+        for (Edge edge : edges.values()) {
+            List<UUID> ends =
+                    Stream.of(edge.from(), edge.to())
+                            .map(key -> moved.getOrDefault(key.getFirst(), (UUID) key.getFirst()))
+                            .toList();
+            var values = new LinkedHashMap<>(edge.properties());
+            values.remove("id");
+            if (ends.stream().anyMatch(present::contains)
+                    || !identities.add(List.of(ends, OpenRow.of(edge.values()).identityText()))) {
+                values.remove("identity");
+            }
+            rows.add(
+                    new Row.EdgeRow(
+                            PLACE,
+                            RowOperation.INSERT,
+                            OpenRow.RELATIONSHIP,
+                            Optional.empty(),
+                            List.of(ends.getFirst().toString()),
+                            List.of(ends.getLast().toString()),
+                            Optional.empty(),
+                            json(values)));
+        }
+    }
+
+    private static Row node(
+            RowOperation op, String type, Map<String, ? extends @Nullable Object> values) {
+        return new Row.NodeRow(PLACE, op, type, Optional.empty(), Optional.empty(), json(values));
+    }
+
+    private static Map<String, @Nullable Object> json(
+            Map<String, ? extends @Nullable Object> values) {
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        values.forEach((name, value) -> json.put(name, Values.toJson(value, false)));
+        return json;
+    }
+}
