@@ -206,11 +206,7 @@ public final class Cypher {
                         environment);
             }
             return prepare(
-                    (Query) statement,
-                    parts.mode(),
-                    graph,
-                    new Statistics(graph, blanks, budget),
-                    budget);
+                    statement, parts.mode(), graph, new Statistics(graph, blanks, budget), budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
@@ -221,7 +217,13 @@ public final class Cypher {
     }
 
     private PreparedQuery prepare(
-            Query query, QueryMode mode, GraphData graph, Statistics statistics, Budget budget) {
+            Statement statement,
+            QueryMode mode,
+            GraphData graph,
+            Statistics statistics,
+            Budget budget) {
+        Query query =
+                statement instanceof Statement.Hinted hinted ? hinted.query() : (Query) statement;
         QueryAnalyzer.Analysis analysis =
                 QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
         BatchedQuery batches = null;
@@ -253,7 +255,9 @@ public final class Cypher {
                 QueryPlanner.plan(query, statistics, procedures, budget),
                 null,
                 batches,
-                analysis.names(),
+                statement instanceof Statement.Hinted hinted
+                        ? analysis.names().withHint(hinted.firstHint())
+                        : analysis.names(),
                 mode,
                 environment);
     }

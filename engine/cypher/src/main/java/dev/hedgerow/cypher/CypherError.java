@@ -23,6 +23,7 @@ public enum CypherError {
     DIVISION_BY_ZERO(Type.ARITHMETIC),
     EXTERNAL_RESOURCE_FAILED(Type.ARGUMENT),
     FLOATING_POINT_OVERFLOW(Type.SYNTAX),
+    INDEX_NOT_FOUND(Type.PROCEDURE),
     INTEGER_OVERFLOW(Type.SYNTAX),
     IN_EXPLICIT_TRANSACTION(Type.SEMANTIC),
     INVALID_AGGREGATION(Type.SYNTAX),
@@ -123,7 +124,9 @@ public enum CypherError {
 
     /** An error that a value causes while the query runs. */
     public HedgerowException of(String sentence) {
-        return of(type, sentence);
+        // a wrong type is a syntax error only if the analysis finds it
+        boolean isOfType = this == INVALID_ARGUMENT_TYPE || this == VARIABLE_TYPE_CONFLICT;
+        return of(isOfType ? Type.TYPE : type, sentence);
     }
 
     /** {@link #of(String)} with another type than the usual one. */

@@ -100,7 +100,9 @@ public final class PreparedQuery {
         public enum Kind {
             LABEL,
             RELATIONSHIP_TYPE,
-            PROPERTY
+            PROPERTY,
+            /** No name, but a {@code USING} that the planner does not follow. */
+            HINT
         }
     }
 
@@ -219,7 +221,7 @@ public final class PreparedQuery {
                 limits.account());
     }
 
-    /** The first few names that the query reads and a version of an open graph lacks. */
+    /** A planner hint, and the first few names that the query reads and an open graph lacks. */
     public List<Warning> warnings(GraphVocabulary vocabulary) {
         return names.unknownTo(vocabulary);
     }
@@ -316,9 +318,10 @@ public final class PreparedQuery {
             operator.open();
             for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
                 if (!send(execution, batch, sink)) {
-                    return;
+                    break;
                 }
             }
+            execution.finish();
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(
                     Position.START, "The query or one of its values is nested too deeply.");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.cypher.SchemaRule.Kind;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -151,5 +152,36 @@ final class StatementsTest {
                                 .getFirst()
                                 .getFirst())
                 .isEqualTo("NodeSeek");
+    }
+
+    @Test
+    void hintIsAnsweredWithAWarning() {
+        TestEngine.rows(graph, "CREATE (:A)");
+        PreparedQuery query = cypher.prepare("MATCH (n:A) USING SCAN n:A RETURN 1", graph);
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(query.warnings(graph.vocabulary()))
+                    .extracting(PreparedQuery.Warning::kind)
+                    .containsExactly(PreparedQuery.Warning.Kind.HINT);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " # ",
+            quoteCharacter = '^',
+            textBlock =
+                    """
+                    RETURN toUpper(1) # SyntaxError
+                    UNWIND [1, 'a'] AS x RETURN toUpper(x) # TypeError
+                    UNWIND [1, 'a'] AS x MATCH (x)-->() RETURN 1 # TypeError
+                    OPTIONAL MATCH (a) CREATE (a)-[:R]->() # ArgumentError
+                    MERGE ({x: 0.0 / 0.0}) # SemanticError
+                    """)
+    void errorHasTheTypeOfNeo4j(String text, String type) {
+        assertThatThrownBy(() -> TestEngine.rows(graph, text))
+                .isInstanceOfSatisfying(
+                        HedgerowException.class,
+                        e -> assertThat(e.context()).containsEntry("type", type));
     }
 }

@@ -32,6 +32,7 @@ public final class Execution {
     private final @Nullable Object[] values;
     private final PlanLayout layout;
     private final List<Runnable> stops = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
     private boolean hasIndexOrder = true;
     private @Nullable Batch constants;
     private @Nullable Profile profile;
@@ -74,6 +75,16 @@ public final class Execution {
     /** Registers what stops the helpers of an operator when the query ends, however it ends. */
     public void onEnd(Runnable stop) {
         stops.add(stop);
+    }
+
+    /** Registers a change that has to wait until all clauses have run. */
+    public void afterLastClause(Runnable change) {
+        deferred.add(change);
+    }
+
+    /** Makes these changes. */
+    public void finish() {
+        deferred.forEach(Runnable::run);
     }
 
     public void end() {

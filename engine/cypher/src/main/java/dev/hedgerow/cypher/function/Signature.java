@@ -34,6 +34,11 @@ public record Signature(String text, String description) {
         return parameters.contains("...") ? VARIADIC_MAX : parameters.size();
     }
 
+    /** The declared type of the first parameter, such as {@code LIST | STRING}. */
+    public String firstType() {
+        return parameters().getFirst().split(": ", 2)[1];
+    }
+
     private List<String> parameters() {
         String list = text.substring(text.indexOf('(') + 1, text.indexOf(')'));
         return list.isEmpty() ? List.of() : List.of(list.split(", ", -1));

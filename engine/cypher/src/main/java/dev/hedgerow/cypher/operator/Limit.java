@@ -48,6 +48,7 @@ public record Limit(@Nullable CompiledExpression skip, @Nullable CompiledExpress
         Object value = expression.evaluator().value(execution, execution.constants(), 0);
         if (!(value instanceof Long count)) {
             throw CypherError.INVALID_ARGUMENT_TYPE.of(
+                    CypherError.Type.SYNTAX,
                     "SKIP and LIMIT need integers, not %s."
                             .formatted(ValueFormat.described(value)));
         }

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.semantic.Aggregates;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class ClauseBuilder {
     private final UpdateBuilder updates;
     private final CallBuilder calls;
     private int clauses;
+    private @Nullable Position firstHint;
 
     /**
      * @param budget its deadline is the one for reading the text
@@ -59,6 +61,11 @@ final class ClauseBuilder {
 
     ExpressionBuilder expressions() {
         return expressions;
+    }
+
+    Statement statement(QueryWithLocalDefinitionsContext context) {
+        Query query = query(context);
+        return firstHint == null ? query : new Statement.Hinted(query, firstHint);
     }
 
     Query query(QueryWithLocalDefinitionsContext context) {
@@ -136,9 +143,8 @@ final class ClauseBuilder {
         if (context.searchClause() != null) {
             throw SourcePositions.unsupported(context.searchClause());
         }
-        if (!context.hint().isEmpty()) {
-            throw SourcePositions.unsupported(
-                    context.hint(0), "Remove the hint; EXPLAIN shows the plan.");
+        if (!context.hint().isEmpty() && firstHint == null) {
+            firstHint = SourcePositions.of(context.hint(0));
         }
         return new Clause.Match(
                 context.OPTIONAL() != null,

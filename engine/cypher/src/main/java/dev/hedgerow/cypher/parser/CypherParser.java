@@ -45,7 +45,7 @@ public final class CypherParser {
         StatementContext statement = statement(text, budget);
         var clauses = new ClauseBuilder(budget);
         return statement.command() == null
-                ? clauses.query(statement.queryWithLocalDefinitions())
+                ? clauses.statement(statement.queryWithLocalDefinitions())
                 : new DefinitionBuilder(clauses.expressions()).definition(statement.command());
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
@@ -71,6 +72,14 @@ final class DatabaseProcedures {
                         "Fails if there is no such index.",
                         DatabaseProcedures::awaitIndex),
                 Procedure.reading(
+                        "db.resampleIndex(indexName: STRING)",
+                        "The same: statistics come from the version that a query reads, so they are never outdated.",
+                        DatabaseProcedures::awaitIndex),
+                Procedure.reading(
+                        "db.resampleOutdatedIndexes()",
+                        "Returns at once, because no statistics are outdated.",
+                        _ -> {}),
+                Procedure.reading(
                         "db.schema.nodeTypeProperties() YIELD nodeType: STRING, nodeLabels: LIST, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN",
                         "The properties of each set of labels. It reads all nodes.",
                         call ->
@@ -124,7 +133,7 @@ final class DatabaseProcedures {
         if (RuleProcedures.rules(call).stream()
                 .noneMatch(each ->
                         each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())) {
-            throw call.failure(
+            throw CypherError.INDEX_NOT_FOUND.of(
                     "There is no index %s. SHOW INDEXES lists them."
                             .formatted(ValueFormat.described(name)));
         }

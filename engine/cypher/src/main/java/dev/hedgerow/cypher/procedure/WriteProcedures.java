@@ -326,10 +326,10 @@ final class WriteProcedures {
         var identity = new LinkedHashMap<String, Object>();
         call.map(argument)
                 .forEach((name, value) -> {
-                    if (value == null) {
+                    if (value == null || value.equals(Double.NaN)) {
                         throw call.failure(
-                                "It cannot search for the property '%s' with the value null."
-                                        .formatted(name));
+                                "It cannot search for the property '%s' with the value %s."
+                                        .formatted(name, value));
                     }
                     identity.put(name, call.execution().writer().asStored(value));
                 });

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.Signature;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,6 +27,16 @@ final class FunctionCheck {
                                     StaticType.STRING,
                                     StaticType.BOOLEAN,
                                     StaticType.LIST));
+
+    /** The declared types of a parameter that accept a literal. */
+    private static final Map<StaticType, List<String>> DECLARATIONS =
+            Map.of(
+                    StaticType.NUMBER,
+                    List.of("ANY", "NUMBER", "INTEGER", "FLOAT"),
+                    StaticType.STRING,
+                    List.of("ANY", "STRING"),
+                    StaticType.BOOLEAN,
+                    List.of("ANY", "BOOLEAN"));
 
     private static final Map<String, String> EQUIVALENTS =
             Map.of(
@@ -74,7 +85,7 @@ final class FunctionCheck {
             }
         }
         if (count > 0) {
-            checkType(call, expressions.type(call.arguments().getFirst(), variables));
+            checkType(call, signature, expressions.type(call.arguments().getFirst(), variables));
         }
     }
 
@@ -109,8 +120,14 @@ final class FunctionCheck {
         }
     }
 
-    private static void checkType(FunctionCall call, StaticType type) {
-        if (UNSUITABLE.getOrDefault(call.name(), Set.of()).contains(type)) {
+    private static void checkType(FunctionCall call, Signature signature, StaticType type) {
+        // openCypher has an ArgumentError at run time for range
+        boolean isWrongLiteral =
+                call.arguments().getFirst() instanceof Expression.Literal
+                        && !call.name().equals("range")
+                        && DECLARATIONS.get(type) instanceof List<String> accepted
+                        && accepted.stream().noneMatch(signature.firstType()::contains);
+        if (isWrongLiteral || UNSUITABLE.getOrDefault(call.name(), Set.of()).contains(type)) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(
                     call.position(), "%s does not accept a %s.".formatted(call.name(), type));
         }

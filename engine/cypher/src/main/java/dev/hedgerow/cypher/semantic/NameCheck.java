@@ -46,7 +46,8 @@ final class NameCheck {
     }
 
     UsedNames used() {
-        return new UsedNames(uses.stream().filter(each -> !written.contains(each.name())).toList());
+        return new UsedNames(
+                uses.stream().filter(each -> !written.contains(each.name())).toList(), List.of());
     }
 
     private static StaticType owner(StaticType type) {

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Thread-safe.
  */
 public final class UsedNames {
-    public static final UsedNames NONE = new UsedNames(List.of());
+    public static final UsedNames NONE = new UsedNames(List.of(), List.of());
 
     private static final int WARNINGS_MAX = 10;
 
@@ -25,6 +25,7 @@ public final class UsedNames {
     private static final int CANDIDATES_MAX = 1_000;
 
     private final List<Use> uses;
+    private final List<Warning> always;
 
     /** Names that a graph has had once are not misspelt, so later runs skip the comparison. */
     private volatile boolean wereKnown;
@@ -34,14 +35,27 @@ public final class UsedNames {
      */
     record Use(String name, boolean isProperty, StaticType owner, Position position) {}
 
-    UsedNames(List<Use> uses) {
+    UsedNames(List<Use> uses, List<Warning> always) {
         this.uses = List.copyOf(uses);
+        this.always = always;
+    }
+
+    /** The same with a warning about a planner hint. */
+    public UsedNames withHint(Position at) {
+        return new UsedNames(
+                uses,
+                List.of(
+                        new Warning(
+                                Warning.Kind.HINT,
+                                "Hints are not followed: the plan is chosen by cost. EXPLAIN shows it.",
+                                at.line(),
+                                at.column())));
     }
 
     /** A warning for each of the first names that a graph lacks. */
     public List<Warning> unknownTo(GraphVocabulary vocabulary) {
         if (wereKnown || uses.isEmpty()) {
-            return List.of();
+            return always;
         }
         var known = new HashMap<List<Object>, Set<String>>();
         var warnings = new ArrayList<Warning>();
@@ -54,6 +68,7 @@ public final class UsedNames {
             }
         }
         wereKnown = warnings.isEmpty();
+        warnings.addAll(always);
         return warnings;
     }
 

@@ -83,7 +83,8 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
             long source = batch.entities(relationship.source().index())[row];
             long target = batch.entities(relationship.target().index())[row];
             if (source == GraphData.NONE || target == GraphData.NONE) {
-                throw CypherError.MERGE_READ_OWN_WRITES.of(
+                throw CypherError.INVALID_ARGUMENT_VALUE.of(
+                        CypherError.Type.ARGUMENT,
                         "A relationship of the type %s needs two nodes, but one is null."
                                 .formatted(type));
             }

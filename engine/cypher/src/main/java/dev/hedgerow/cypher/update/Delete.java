@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -17,6 +18,7 @@ import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,18 +76,40 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
         }
         relationships.removeIf(RelationshipValue::isVirtual);
         relationships.forEach(each -> execution.writer().deleteRelationship(each.number()));
+        nodes.removeIf(NodeValue::isVirtual);
+        List<NodeValue> connected = delete(nodes, execution);
+        if (!connected.isEmpty()) { // a later clause can still delete their relationships
+            execution.budget().reserve(ValueSizes.of(connected));
+            execution.afterLastClause(() -> refuseConnected(delete(connected, execution)));
+        }
+    }
+
+    /** Returns the nodes that stay, because they have relationships. */
+    private List<NodeValue> delete(Collection<NodeValue> nodes, Execution execution) {
         NeighbourCursor cursor =
                 execution.graph().relationships(_ -> true).neighbours(Direction.BOTH);
-        nodes.removeIf(each -> each.isVirtual() || execution.writer().isDeleted(each.number()));
+        var left = new ArrayList<NodeValue>();
         for (NodeValue node : nodes) {
-            List<Long> connected = relationships(cursor, node.number());
-            if (!detach && !connected.isEmpty()) {
-                throw CypherError.DELETE_CONNECTED_NODE.of(
-                        "The node %s has relationships. Use DETACH DELETE to delete them too."
-                                .formatted(node.id()));
+            if (execution.writer().isDeleted(node.number())) {
+                continue;
             }
-            connected.forEach(each -> execution.writer().deleteRelationship(each));
-            execution.writer().deleteNode(node.number());
+            List<Long> connected = relationships(cursor, node.number());
+            execution.budget().step(1L + connected.size());
+            if (detach || connected.isEmpty()) {
+                connected.forEach(each -> execution.writer().deleteRelationship(each));
+                execution.writer().deleteNode(node.number());
+            } else {
+                left.add(node);
+            }
+        }
+        return left;
+    }
+
+    private static void refuseConnected(List<NodeValue> nodes) {
+        if (!nodes.isEmpty()) {
+            throw CypherError.DELETE_CONNECTED_NODE.of(
+                    "The node %s has relationships. Use DETACH DELETE to delete them too."
+                            .formatted(nodes.getFirst().id()));
         }
     }
 

@@ -140,7 +140,7 @@ public record Merge(
             }
         }
 
-        /** A pattern with null never matches, so that each run would create it again. */
+        /** A pattern with null or NaN never matches, so that each run would create it again. */
         private void refuseNull(Batch batch, int row) {
             for (Creation.Node node : step.creation().nodes()) {
                 refuseNull(node.properties(), batch, row);
@@ -158,10 +158,10 @@ public record Merge(
             }
             Properties.all(map)
                     .forEach((name, value) -> {
-                        if (value == null) {
+                        if (value == null || value.equals(Double.NaN)) {
                             throw CypherError.MERGE_READ_OWN_WRITES.of(
-                                    "MERGE cannot search for the property '%s' with the value null."
-                                            .formatted(name));
+                                    "MERGE cannot search for the property '%s' with the value %s."
+                                            .formatted(name, value));
                         }
                     });
         }

@@ -33,7 +33,6 @@ final class GrammarCoverageTest {
             Map.ofEntries(
                     Map.entry("localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1"),
                     Map.entry("useClause", "USE other RETURN 1"),
-                    Map.entry("hint", "MATCH (n:A) USING INDEX n:A(id) RETURN n"),
                     Map.entry(
                             "searchClause",
                             "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n"),
@@ -49,6 +48,9 @@ final class GrammarCoverageTest {
                     Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"),
                     Map.entry("obfuscatedLiteral", "RETURN ******"),
                     Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
+
+    /** Its content does not matter either: every hint is answered with a warning. */
+    private static final String HINT = "hint";
 
     /** A list of keywords that are also names. */
     private static final String NAMES = "unescapedSymbolicNameString";
@@ -76,7 +78,10 @@ final class GrammarCoverageTest {
     /** Adds what a rule and its subrules can contain, from the grammar's transition network. */
     private static void addParts(int rule, Set<Integer> visited, Set<String> parts) {
         String name = Cypher25Parser.ruleNames[rule];
-        if (!visited.add(rule) || REJECTED.containsKey(name) || name.startsWith(NAMES)) {
+        if (!visited.add(rule)
+                || REJECTED.containsKey(name)
+                || name.startsWith(NAMES)
+                || name.equals(HINT)) {
             return;
         }
         for (ATNState state : Cypher25Parser._ATN.states) {

@@ -25,6 +25,7 @@ final class Status {
                     named("ClientError.Statement.ExternalResourceFailed"),
                     named("ClientError.Schema.EquivalentSchemaRuleAlreadyExists"),
                     named("ClientError.Schema.IndexAlreadyExists"),
+                    named("ClientError.Schema.IndexNotFound"),
                     named("ClientError.Schema.ConstraintAlreadyExists"),
                     named("ClientError.Schema.IndexWithNameAlreadyExists"),
                     named("ClientError.Schema.ConstraintWithNameAlreadyExists"),

@@ -64,7 +64,9 @@ final class Summaries {
                     case LABEL -> "UnknownLabelWarning";
                     case RELATIONSHIP_TYPE -> "UnknownRelationshipTypeWarning";
                     case PROPERTY -> "UnknownPropertyKeyWarning";
+                    case HINT -> "HintNotFollowedWarning";
                 };
+        boolean isHint = warning.kind() == PreparedQuery.Warning.Kind.HINT;
         int offset = 0;
         for (int line = 1; line < warning.line(); line++) {
             offset = cypher.indexOf('\n', offset) + 1;
@@ -73,13 +75,13 @@ final class Summaries {
                 "code",
                 "Neo.ClientNotification.Statement." + name,
                 "title",
-                "The graph does not have this name.",
+                isHint ? "The hint is not followed." : "The graph does not have this name.",
                 "description",
                 warning.message(),
                 "severity",
                 "WARNING",
                 "category",
-                "UNRECOGNIZED",
+                isHint ? "HINT" : "UNRECOGNIZED",
                 "position",
                 Map.of(
                         "offset",
