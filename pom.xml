@@ -42,6 +42,7 @@
     <module>testing/architecture</module>
     <module>testing/acceptance</module>
     <module>testing/compatibility</module>
+    <module>testing/neo4j-compatibility</module>
   </modules>
 
   <properties>
@@ -116,6 +117,7 @@
       <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId><version>2026.10.2</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.3.0</version></dependency>
       <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><version>1.0.0-M23</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${dep.mcp}</version></dependency>

@@ -15,6 +15,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>packaged-node</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation</artifactId></dependency>
+    <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId></dependency>
     <!-- the blocking client with the fewest libraries replaces the default ones -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -4,9 +4,12 @@ import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Environment;
@@ -16,7 +19,10 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.GraphTransaction.Kind;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +38,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +59,20 @@ class GraphTransactionTest {
 
     private final Environment environment = Environment.system();
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
-    private final Graphs graphs = new Graphs(store, environment);
+    private final AtomicBoolean losesOutcome = new AtomicBoolean();
+    private final Store unreliable =
+            new ForwardingStore(store) {
+                @Override
+                public <T extends @Nullable Object> Outcome<T> transact(
+                        TransactionOptions options, Function<Transaction, T> function) {
+                    Outcome<T> outcome = super.transact(options, function);
+                    if (losesOutcome.getAndSet(false)) {
+                        throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
+                    }
+                    return outcome;
+                }
+            };
+    private final Graphs graphs = new Graphs(unreliable, environment);
     private final Graph graph =
             graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
     private final Queries queries = node();
@@ -506,6 +527,48 @@ class GraphTransactionTest {
             commit(one);
             refused(Failure.TRANSACTION_CONFLICT, () -> commit(other));
         }
+    }
+
+    @Test
+    void commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce() {
+        var key = new IdempotencyKey("key", environment.clock().instant());
+        try (var transaction = begin()) {
+            run(transaction, "CREATE (:Log)");
+            losesOutcome.set(true);
+            transaction.commit(
+                    _ -> new WriteAccess.Author("ann", "", Optional.of(key)),
+                    Duration.ofSeconds(30));
+
+            assertThat(losesOutcome).isFalse();
+            assertThat(transaction.committed()).contains(graph.head("main"));
+        }
+        assertThat(auto("MATCH (l:Log) RETURN count(l)")).isEqualTo("[[1]]");
+    }
+
+    @Test
+    void mergesBesideWritersLoseNoUpdate() throws Exception {
+        auto("CREATE (:Item {k: 1, n: 0, x: 0})");
+        var _ = graph.createBranch(CreateBranch.of("dev", "bob"));
+
+        concurrently(
+                4,
+                client -> {
+                    for (int i = 0; i < 5; i++) {
+                        if (client > 0) {
+                            auto("MATCH (i:Item) SET i.n = i.n + 1");
+                            continue;
+                        }
+                        var _ =
+                                queries.run(
+                                        graph,
+                                        new ViewAddress.Head("dev"),
+                                        request("MATCH (i:Item) SET i.x = i.x + 1"),
+                                        ANN);
+                        var _ = graph.merge(MergeRequest.of("dev", "main", "bob"));
+                    }
+                });
+
+        assertThat(auto("MATCH (i:Item) RETURN i.n, i.x")).isEqualTo("[[15, 5]]");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.testsupport.Mutant;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,19 +24,20 @@ final class TransactionMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
-                    clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit()) | true
-                    writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
-                    writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
-                    clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
-                    lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
-                    deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
-                    deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
-                    relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deleted.isEmpty() | false
-                    commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
-                    writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
-                    duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
-                    serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.dependencies(current().schema(), current().commit())
+                            secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
+                            clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit()) | true
+                            writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
+                            writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
+                            clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
+                            lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
+                            deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
+                            deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
+                            relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deleted.isEmpty() | false
+                            commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
+                            writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
+                            duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
+                            serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.dependencies(current().schema(), current().commit())
+                            commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = repeated(write, e); | throw e;
                     changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken | Workspace | memory.reserve(bytes); | bytes = 0;
                     """)
     void testFailsWithoutItsProtection(
@@ -44,5 +46,19 @@ final class TransactionMutantsTest {
         var mutant = new Mutant("query.transaction." + type, before, after);
 
         assertThat(mutant.run(GraphTransactionTest.class, test, folder)).isPresent();
+    }
+
+    @Test
+    void mergeOfAPatternWithoutADerivedIdNeedsItsLock(@TempDir Path folder) throws Exception {
+        var mutant =
+                new Mutant(
+                        "query.transaction.LockRequests", "merged.forEach(", "List.of().forEach(");
+
+        assertThat(
+                        mutant.run(
+                                OpenGraphTransactionTest.class,
+                                "mergeCreatesOneNodeAlsoIfAllItsDerivedIdsAreTaken",
+                                folder))
+                .isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.client.HedgerowClient;
+import org.neo4j.driver.Driver;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
@@ -8,5 +9,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  *
  * @param rest for graphs
  * @param tables for the DynamoDB API
+ * @param bolt connects to this node
+ * @param routed connects to the nodes that routing tables name
  */
-record Endpoint(HedgerowClient rest, DynamoDbClient tables) {}
+record Endpoint(HedgerowClient rest, DynamoDbClient tables, Driver bolt, Driver routed) {}

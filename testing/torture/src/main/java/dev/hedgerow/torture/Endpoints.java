@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** Where the nodes of a cluster answer now. Each start of a node has other ports. */
-final class Endpoints {
+final class Endpoints implements AutoCloseable {
     private final AtomicReferenceArray<Endpoint> all;
     private final TableClients tables;
+    private final BoltDrivers drivers;
 
     Endpoints(List<PackagedNode> nodes) {
         tables = new TableClients(nodes.getFirst());
+        drivers = new BoltDrivers(nodes.getFirst().token().orElseThrow());
         all = new AtomicReferenceArray<>(nodes.size());
         for (int node = 0; node < nodes.size(); node++) {
             connect(node, nodes.get(node));
@@ -20,7 +22,13 @@ final class Endpoints {
 
     /** The clients of a node continue at the address of its newest start. */
     void connect(int node, PackagedNode started) {
-        all.set(node, new Endpoint(started.client(Duration.ZERO), tables.connect(started)));
+        all.set(
+                node,
+                new Endpoint(
+                        started.client(Duration.ZERO),
+                        tables.connect(started),
+                        drivers.connect(node, started),
+                        drivers.routed()));
     }
 
     int size() {
@@ -29,5 +37,10 @@ final class Endpoints {
 
     Endpoint get(int node) {
         return all.get(node);
+    }
+
+    @Override
+    public void close() {
+        drivers.close();
     }
 }

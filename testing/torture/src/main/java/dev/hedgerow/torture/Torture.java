@@ -83,7 +83,7 @@ public final class Torture {
                                 "The nodes share this machine's network, so these faults are left out: %s. %s"
                                         .formatted(missing(faults), cause))
                         .orElse("Each node has its own network"));
-        var flags = new ArrayList<>(List.of("--dynamodb-port", "0"));
+        var flags = new ArrayList<>(List.of("--dynamodb-port", "0", "--bolt-port", "0"));
         if (possible.contains(Fault.FALL_BEHIND)) {
             flags.addAll(Faults.SMALL_LOG);
         }
@@ -120,7 +120,9 @@ public final class Torture {
             if (time.compareTo(LONG_RUN) < 0) {
                 causes.allowFailedMoves();
             }
-            return run(time, registers, endpoints, new Deck(possible, seed), causes);
+            try (endpoints) {
+                return run(time, registers, endpoints, new Deck(possible, seed), causes);
+            }
         }
     }
 
@@ -152,6 +154,7 @@ public final class Torture {
         workloads.add(new ListWorkload(environment));
         workloads.add(new TransferWorkload("transfers, Cypher", new GraphAccounts()));
         workloads.add(new TransferWorkload("transfers, DynamoDB", new TableAccounts(environment)));
+        workloads.add(new TransferWorkload("transfers, Bolt", new BoltAccounts()));
         workloads.add(new SetWorkload("sets and write skew, Cypher", new GraphSets()));
         workloads.add(new SetWorkload("sets and write skew, DynamoDB", new TableSets(environment)));
         var clients = new Clients(environment, endpoints);

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 /**
  * Reads a value as the tables of the test suite write it, and gives the text of {@link ValueText}.
  */
-final class ExpectedValue {
+public final class ExpectedValue {
     private final String text;
     private int at;
 
@@ -15,7 +15,7 @@ final class ExpectedValue {
         this.text = text;
     }
 
-    static String of(String text) {
+    public static String of(String text) {
         return new ExpectedValue(text).value();
     }
 

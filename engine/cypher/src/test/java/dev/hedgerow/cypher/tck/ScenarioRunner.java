@@ -104,7 +104,9 @@ public final class ScenarioRunner {
         if (error != null) {
             return "failed at %s: %s".formatted(phase, error.getMessage());
         }
-        return text.contains("side effects") ? checkEffects(step) : checkRows(step);
+        return text.contains("side effects")
+                ? checkEffects(step, before, GraphEffects.of(graph.data()))
+                : checkRows(step);
     }
 
     private void execute(String query) {
@@ -143,19 +145,31 @@ public final class ScenarioRunner {
 
     private String checkRows(Step step) {
         Table table = result;
-        if (table == null) {
-            return "no result";
-        }
+        return table == null
+                ? "no result"
+                : checkRows(
+                        step,
+                        table.columns(),
+                        table.rows().stream()
+                                .map(row -> row.stream().map(ValueText::of).toList())
+                                .toList());
+    }
+
+    /**
+     * Compares a result, whose values are {@linkplain ValueText texts}, with a step. Returns what
+     * is wrong, or an empty text.
+     */
+    public static String checkRows(Step step, List<String> names, List<List<String>> rows) {
         if (step.text().contains("should be empty")) {
-            return table.rows().isEmpty() ? "" : table.rows().size() + " rows instead of none";
+            return rows.isEmpty() ? "" : rows.size() + " rows instead of none";
         }
         if (!step.text().startsWith("the result should be")) {
             return "unknown step: " + step.text();
         }
         boolean loose = step.text().contains("ignoring element order");
         List<String> columns = step.table().getFirst();
-        if (!columns.equals(table.columns())) {
-            return "columns %s instead of %s".formatted(table.columns(), columns);
+        if (!columns.equals(names)) {
+            return "columns %s instead of %s".formatted(names, columns);
         }
         var wanted = new ArrayList<String>();
         for (List<String> row : step.table().subList(1, step.table().size())) {
@@ -167,11 +181,8 @@ public final class ScenarioRunner {
                             .toString());
         }
         var found = new ArrayList<String>();
-        for (List<@Nullable Object> row : table.rows()) {
-            var texts = new ArrayList<String>();
-            row.forEach(each -> texts.add(sorted(ValueText.of(each), loose)));
-            found.add(texts.toString());
-        }
+        rows.forEach(row ->
+                found.add(row.stream().map(each -> sorted(each, loose)).toList().toString()));
         if (!step.text().contains("in order")) {
             Collections.sort(wanted);
             Collections.sort(found);
@@ -188,11 +199,16 @@ public final class ScenarioRunner {
                 : list;
     }
 
-    private String checkEffects(Step step) {
+    /**
+     * Compares the difference of two contents of a graph with a step. Returns what is wrong, or an
+     * empty text.
+     */
+    public static String checkEffects(
+            Step step, Map<String, Set<Object>> before, Map<String, Set<Object>> after) {
         var wanted = new TreeMap<String, Integer>();
         step.table().forEach(row -> wanted.put(row.get(0), Integer.parseInt(row.get(1))));
         var found = new TreeMap<String, Integer>();
-        Map<String, Set<Object>> after = GraphEffects.of(graph.data());
+
         for (String kind : before.keySet()) {
             count(found, "+" + kind, after, before, kind);
             count(found, "-" + kind, before, after, kind);
@@ -213,7 +229,8 @@ public final class ScenarioRunner {
         }
     }
 
-    private static @Nullable Object value(String text) {
+    /** The value of a parameter. */
+    public static @Nullable Object value(String text) {
         return TestEngine.rows(new MemoryGraph(), "RETURN " + text).getFirst().getFirst();
     }
 

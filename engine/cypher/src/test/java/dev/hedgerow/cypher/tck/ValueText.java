@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One text for each value, so that results can be compared with the tables of the test suite. */
-final class ValueText {
+public final class ValueText {
     private ValueText() {}
 
-    static String of(@Nullable Object value) {
+    public static String of(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
             case Boolean _, Long _ -> value.toString();

@@ -2,8 +2,11 @@ package dev.hedgerow.server.live;
 
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
@@ -70,6 +73,11 @@ final class LiveServer implements AutoCloseable {
     private final String token;
     private final Optional<NodeTls> tls;
     private final BrowserSessions sessions;
+    private final RestContext restContext;
+    private final PrometheusMeterRegistry meters =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final long bodyMemory;
+    private Optional<BoltServer> bolt = Optional.empty();
 
     LiveServer(Path folder) throws IOException {
         this(folder, Limits.DEFAULT);
@@ -143,8 +151,8 @@ final class LiveServer implements AutoCloseable {
                         NodeConfiguration.LogOptions.DEFAULT,
                         mode.cluster());
         var files = new NodeFiles(data, folder.resolve("home"));
-        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        var restContext =
+        bodyMemory = limits.bodies().memoryMax();
+        restContext =
                 new RestContext(environment, quotas, limits.bodies().memoryMax(), files.uploads());
         sessions = restContext.sessions();
         var version = new Version("1", "25", "s", environment.clock().instant());
@@ -208,6 +216,41 @@ final class LiveServer implements AutoCloseable {
     /** The administrator's token. */
     String token() {
         return token;
+    }
+
+    /** Opens the Bolt port, and returns it. */
+    int openBolt(BoltLimits limits) {
+        var settings =
+                new BoltServer.Settings(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        tls.map(Function.identity()),
+                        limits,
+                        "1");
+        bolt =
+                Optional.of(
+                        BoltEndpoint.open(
+                                settings, node, restContext, bodyMemory, meters, environment));
+        return bolt.get().port();
+    }
+
+    void closeBolt() {
+        bolt.ifPresent(BoltServer::close);
+        bolt = Optional.empty();
+    }
+
+    double counter(String name) {
+        return meters.get(name).functionCounter().count();
+    }
+
+    double gauge(String name) {
+        return meters.get(name).gauge().value();
+    }
+
+    /** Waits until a gauge has a value. */
+    void awaitGauge(String name, int value) {
+        while (gauge(name) != value) {
+            environment.clock().sleep(Duration.ofMillis(2));
+        }
     }
 
     /** The number of running requests. */
@@ -342,6 +385,7 @@ final class LiveServer implements AutoCloseable {
 
     @Override
     public void close() {
+        closeBolt();
         http.close();
         tls.ifPresent(NodeTls::close);
         httpServer.close();

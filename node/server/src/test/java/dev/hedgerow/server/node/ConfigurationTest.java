@@ -50,6 +50,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void boltPortIsRequiredOnlyIfItIsGiven() {
+        assertThat(read().listening().bolt()).contains(new NodeConfiguration.Bolt(7687, false));
+        assertThat(read("--bolt-port", "7687").listening().bolt())
+                .contains(new NodeConfiguration.Bolt(7687, true));
+        assertThat(read("--bolt-port", "off").listening().bolt()).isEmpty();
+    }
+
+    @Test
     void dynamoDbPortIsOffUnlessSaid() {
         assertThat(read().listening().dynamodb()).isEmpty();
         assertThat(read("--dynamodb-port", "8000").listening().dynamodb())

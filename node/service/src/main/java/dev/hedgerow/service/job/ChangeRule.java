@@ -23,6 +23,7 @@ import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.access.Authorizer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -77,7 +78,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                     mayWrite
                             ? "The command changes the schema, but '%s' is not a branch"
                                     .formatted(at)
-                            : "The command changes the schema, and this request only reads");
+                            : "The command changes the schema, and this request only reads",
+                    Map.of("readOnly", true));
         }
         var _ =
                 authorizer

@@ -1,0 +1,110 @@
+package dev.hedgerow.server.live;
+
+import dev.hedgerow.bolt.packstream.PackStreamReader;
+import dev.hedgerow.bolt.packstream.PackStreamWriter;
+import dev.hedgerow.bolt.packstream.Structure;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A connection that sends what no driver would. */
+final class BoltSocket implements AutoCloseable {
+    static final int HELLO = 0x01;
+    static final int RESET = 0x0F;
+    static final int RUN = 0x10;
+    static final int BEGIN = 0x11;
+    static final int COMMIT = 0x12;
+    static final int PULL = 0x3F;
+    static final int LOGON = 0x6A;
+
+    private static final Map<Integer, String> RESPONSES =
+            Map.of(0x70, "SUCCESS", 0x71, "RECORD", 0x7E, "IGNORED");
+
+    private final Socket socket;
+    private final DataInputStream in;
+    private final PackStreamWriter out = new PackStreamWriter(this::raw);
+
+    /** Connects without a handshake. */
+    BoltSocket(int port) throws IOException {
+        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(20_000);
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+    }
+
+    /** Proposes a version, and returns the answer. */
+    int handshake(int version) throws IOException {
+        raw(ByteBuffer.allocate(20).putInt(0x6060B017).putInt(version).array());
+        return in.readInt();
+    }
+
+    static BoltSocket loggedOn(int port, String token) throws IOException {
+        var client = new BoltSocket(port);
+        var _ = client.handshake(0x0405);
+        client.send(HELLO, Map.of());
+        client.send(LOGON, Map.of("scheme", "bearer", "credentials", token));
+        var _ = client.answers(2);
+        return client;
+    }
+
+    /** The server can close the connection at any time, and {@link #answer} reports that. */
+    void raw(byte[] bytes) {
+        try {
+            socket.getOutputStream().write(bytes);
+        } catch (IOException _) {
+            // see above
+        }
+    }
+
+    void send(int tag, Object... fields) {
+        out.message(tag, fields);
+        out.flush();
+    }
+
+    /** Sends a statement, and asks for some of its rows; -1 for all. */
+    void run(String cypher, long rows) {
+        send(RUN, cypher, Map.of(), Map.of());
+        send(PULL, Map.of("n", rows));
+    }
+
+    /** The kind of the next response, the last word of a failure's code, or {@code CLOSED}. */
+    String answer() {
+        var message = new ByteArrayOutputStream();
+        try {
+            for (int size = in.readUnsignedShort(); size > 0; size = in.readUnsignedShort()) {
+                message.writeBytes(in.readNBytes(size));
+            }
+        } catch (SocketTimeoutException e) {
+            throw new AssertionError("the server does not answer", e);
+        } catch (IOException _) {
+            return "CLOSED";
+        }
+        String kind = RESPONSES.get(message.toByteArray()[1] & 0xFF);
+        if (kind != null) {
+            return kind;
+        }
+        Structure failure = PackStreamReader.read(message.toByteArray(), _ -> {});
+        return String.valueOf(
+                        ((Map<?, ?>) Objects.requireNonNull(failure.fields().getFirst()))
+                                .get("code"))
+                .replaceAll(".*\\.", "");
+    }
+
+    String answers(int count) {
+        return Stream.generate(this::answer).limit(count).collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.hedgerow.neo4j;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.harness.SystemTier;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.neo4j.driver.Driver;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Sort;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Unchanged drivers and frameworks of Neo4j. Each script checks its results. {@code
+ * testing/install-clients} has installed what they need.
+ */
+@Timeout(300)
+@SystemTier
+final class ApplicationsTest {
+    @TempDir static Path folder;
+    private static BoltNode node;
+
+    @BeforeAll
+    static void start() {
+        node = new BoltNode(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static void run(String user, String... command)
+            throws IOException, InterruptedException {
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "NEO4J_URI",
+                                node.url(),
+                                "NEO4J_USERNAME",
+                                user,
+                                "NEO4J_PASSWORD",
+                                node.token()));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("all as expected");
+    }
+
+    private static void python(String environment, String script, String user)
+            throws IOException, InterruptedException {
+        Path python = Path.of("target", environment, "bin/python");
+        assumeTrue(Files.exists(python), "there is no Python 3.11 or later with 'venv'");
+        run(user, python.toString(), "-B", "python/" + script);
+    }
+
+    @Test
+    void pythonDriverWorksOnTheHomeGraph() throws IOException, InterruptedException {
+        python("langchain", "with_driver.py", "neo4j");
+    }
+
+    @Test
+    void javaScriptDriverWorks() throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+        run(node.graph("javascript"), "node", "js/driver.js");
+    }
+
+    @Test
+    void neomodelWorks() throws IOException, InterruptedException {
+        python("neomodel", "with_neomodel.py", node.graph("neomodel"));
+    }
+
+    @Test
+    void langChainWritesOnABranchAndAReviewBringsItToMain()
+            throws IOException, InterruptedException {
+        GraphClient graph = node.rest().graph(node.graph("knowledge"));
+        var _ = graph.createBranch("agent/7", "main");
+
+        python("langchain", "with_langchain.py", "knowledge@agent/7");
+
+        try (Driver main = node.driver("knowledge")) {
+            String facts = "MATCH (p:Person)-[r]->(m) RETURN p.id + ' ' + type(r) + ' ' + m.id";
+            assertThat(main.executableQuery(facts).execute().records()).isEmpty();
+            Review review = graph.openReview("agent/7", "main", "What the agent has read");
+            History.Diff changes = graph.reviewChanges(review.id(), 100);
+            assertThat(changes.changes()).hasSize(6);
+            assertThat(changes.changes().toString()).contains("Ada", "WROTE_ABOUT");
+
+            var _ =
+                    graph.mergeReview(
+                            review.id(),
+                            new Review.MergeReview(
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty()),
+                            _ -> {});
+
+            assertThat(main.executableQuery(facts).execute().records())
+                    .extracting(row -> row.get(0).asString())
+                    .containsExactly("Ada WROTE_ABOUT Analytical Engine");
+        }
+    }
+
+    @Test
+    void springDataSavesAndFindsAggregates() {
+        try (var context = new AnnotationConfigApplicationContext()) {
+            context.registerBean(Driver.class, () -> node.driver(node.graph("spring")));
+            context.register(Library.class);
+            context.refresh();
+            Library.Books books = context.getBean(Library.Books.class);
+            var ada = new Library.Author("Ada");
+            var _ =
+                    books.saveAll(
+                            List.of(
+                                    new Library.Book(
+                                            "Notes",
+                                            1843,
+                                            List.of(ada, new Library.Author("Luigi"))),
+                                    new Library.Book("Letters", 1851, List.of(ada))));
+
+            Library.Book notes = books.findByTitle("Notes").orElseThrow();
+            assertThat(notes.authors)
+                    .extracting(author -> author.name)
+                    .containsExactlyInAnyOrder("Ada", "Luigi");
+            assertThat(
+                            books.findByAuthorsName(
+                                    "Ada", PageRequest.of(0, 1, Sort.by("year").descending())))
+                    .extracting(book -> book.title)
+                    .containsExactly("Letters");
+
+            Library.Book stale = books.findByTitle("Notes").orElseThrow();
+            notes.authors.removeIf(author -> author.name.equals("Luigi"));
+            var _ = books.save(notes);
+            assertThatThrownBy(() -> books.save(stale))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+
+            new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                    .executeWithoutResult(status -> {
+                        books.deleteAll();
+                        assertThat(books.count()).isZero();
+                        status.setRollbackOnly();
+                    });
+            assertThat(books.countAuthorships()).isEqualTo(2);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.hedgerow.neo4j;
+
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.neo4j.driver.AuthTokens;
+import org.neo4j.driver.Driver;
+import org.neo4j.driver.GraphDatabase;
+
+/** The packaged node with Bolt, one for all tests of a class. */
+final class BoltNode implements AutoCloseable {
+    private final PackagedNode node;
+
+    BoltNode(Path folder) {
+        node =
+                new PackagedNode(
+                        PackagedNode.distribution(),
+                        folder.resolve("data"),
+                        Environment.system(),
+                        List.of("--bolt-port", "0"));
+        node.start();
+    }
+
+    HedgerowClient rest() {
+        return node.client(Duration.ofSeconds(10));
+    }
+
+    String url() {
+        return node.bolt().orElseThrow();
+    }
+
+    String token() {
+        return node.token().orElseThrow();
+    }
+
+    /**
+     * @param user the address of its home database
+     */
+    Driver driver(String user) {
+        return GraphDatabase.driver(url(), AuthTokens.basic(user, token()));
+    }
+
+    /** Creates an open graph, and returns its name. */
+    String graph(String name) {
+        var _ = rest().graphs().create(name, "open");
+        return name;
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}
