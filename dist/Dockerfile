@@ -16,6 +16,6 @@ WORKDIR /var/lib/hedgerow
 VOLUME /var/lib/hedgerow
 # A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
-EXPOSE 7420 7421
+EXPOSE 7420 7421 7687
 ENTRYPOINT ["hedgerow"]
 CMD ["up"]

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
 /** Serves Bolt on one port. */
 public final class BoltServer implements AutoCloseable {
     private final NettyServer server;
+    private final Optional<Members> members;
     private final Optional<Tunnels> tunnels;
 
     /**
@@ -41,7 +42,8 @@ public final class BoltServer implements AutoCloseable {
         void answered(String request, String status, Duration took);
     }
 
-    private BoltServer(NettyServer server, Optional<Tunnels> tunnels) {
+    private BoltServer(NettyServer server, Optional<Members> members, Optional<Tunnels> tunnels) {
+        this.members = members;
         this.server = server;
         this.tunnels = tunnels;
     }
@@ -65,7 +67,8 @@ public final class BoltServer implements AutoCloseable {
         var context =
                 new Session.Context(useCases, admission, observer, members, settings, environment);
         server.accept(context);
-        return new BoltServer(server, cluster.map(each -> new Tunnels(each.peers(), context)));
+        return new BoltServer(
+                server, members, cluster.map(each -> new Tunnels(each.peers(), context)));
     }
 
     public int port() {
@@ -83,6 +86,7 @@ public final class BoltServer implements AutoCloseable {
      */
     @Override
     public void close() {
+        members.ifPresent(Members::withdraw);
         tunnels.ifPresent(Tunnels::close);
         server.close();
     }

@@ -57,6 +57,16 @@ public final class Members {
         cluster.peers().serve(SERVICE, (_, _) -> announcement().getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Takes this member out of the routing tables of the others. */
+    public void withdraw() {
+        cluster.peers()
+                .serve(
+                        SERVICE,
+                        (_, _) -> {
+                            throw HedgerowException.of(Failure.SHUTTING_DOWN);
+                        });
+    }
+
     /** {@code HOST:PORT}, with brackets around an address of IPv6. */
     public static String address(String host, int port) {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -250,7 +250,11 @@ final class LocalTransaction implements OpenTransaction {
             if (result.buffer == null) {
                 throw e;
             }
+            // the other statements need the memory, and this result cannot be complete
             result.failure = e;
+            result.buffer.clear();
+            account.give(result.bytes);
+            result.bytes = 0;
         }
         if (result.buffer == null) {
             finish(result);

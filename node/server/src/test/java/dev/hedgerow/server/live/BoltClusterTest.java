@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,7 @@ import org.neo4j.driver.Config;
 import org.neo4j.driver.Driver;
 import org.neo4j.driver.Session;
 import org.neo4j.driver.Transaction;
+import org.neo4j.driver.net.ServerAddress;
 
 /** Routing and forwarding between three members in one process. */
 @Timeout(180)
@@ -52,7 +54,15 @@ final class BoltClusterTest {
 
     private Driver driver(String scheme, int member) {
         return drivers.connect(
-                scheme, ports.get(member), "neo4j", members.getFirst().token(), Config.builder());
+                scheme,
+                ports.get(member),
+                "neo4j",
+                members.getFirst().token(),
+                Config.builder()
+                        .withResolver(_ ->
+                                ports.stream()
+                                        .map(port -> ServerAddress.of("127.0.0.1", port))
+                                        .collect(Collectors.toSet())));
     }
 
     @Test

@@ -165,11 +165,9 @@ final class BoltHostileClientsTest {
             client.run("RETURN 1", -1);
             assertThat(client.answers(8))
                     .isEqualTo("SUCCESS SUCCESS SUCCESS RECORD SUCCESS SUCCESS RECORD SUCCESS");
-            assertThat(server.gauge("hedgerow.bolt.buffered.bytes")).isBetween(1e6, 16e6);
 
             client.send(PULL, Map.of("n", -1, "qid", 0));
-            assertThat(Stream.generate(client::answer).dropWhile("RECORD"::equals).findFirst())
-                    .contains("TransactionOutOfMemoryError");
+            assertThat(client.answer()).isEqualTo("TransactionOutOfMemoryError");
         }
     }
 

@@ -220,7 +220,7 @@ final class BoltTest {
     void databaseAndUserNamesAreAddresses() {
         rows(admin, "CREATE (:A)");
         String first =
-                server.get(path + "/commits").json().get("commits").get(0).get("id").asString();
+                server.get(path + "/commits").json().get("commits").get(0).get("commit").asString();
         rows(admin, "CREATE DATABASE `%s@agent/7`".formatted(graph));
         Driver agent =
                 drivers.connect(
