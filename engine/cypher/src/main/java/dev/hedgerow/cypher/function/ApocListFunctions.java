@@ -33,9 +33,11 @@ final class ApocListFunctions {
 
     static void register(FunctionLibrary.Registry registry) {
         registerSets(registry);
+        registerCounts(registry);
         registerSearches(registry);
         registerNumbers(registry);
         registerShapes(registry);
+        ApocListEdits.register(registry);
     }
 
     private static void registerSets(FunctionLibrary.Registry registry) {
@@ -87,19 +89,30 @@ final class ApocListFunctions {
                 "apoc.coll.containsDuplicates(list: LIST): BOOLEAN",
                 "Whether an element occurs more than once.",
                 (c, a) -> counted(elements(a[0]), c).size() < elements(a[0]).size());
+    }
+
+    private static void registerCounts(FunctionLibrary.Registry registry) {
+        registry.add(
+                "apoc.coll.different(list: LIST): BOOLEAN",
+                "Whether all elements differ.",
+                (c, a) -> counted(elements(a[0]), c).size() == elements(a[0]).size());
+        registry.add(
+                "apoc.coll.isEqualCollection(a: LIST, b: LIST): BOOLEAN",
+                "Whether both lists have each element equally often.",
+                (c, a) ->
+                        (a[0] == null) == (a[1] == null)
+                                && Comparisons.order(
+                                                sorted(a[0], ListFunctions.order(c.budget()), c),
+                                                sorted(a[1], ListFunctions.order(c.budget()), c))
+                                        == 0);
+        registry.add(
+                "apoc.coll.duplicatesWithCount(list: LIST): LIST",
+                "The `frequencies` of the duplicates.",
+                (c, a) -> frequencies(a[0], 2, c));
         registry.add(
                 "apoc.coll.frequencies(list: LIST): LIST",
                 "A map with `item` and `count` for each distinct element.",
-                (c, a) -> {
-                    var frequencies = new ListValue();
-                    for (Occurrences each : counted(elements(a[0]), c)) {
-                        var entry = new MapValue();
-                        entry.put("item", each.element(), c.budget());
-                        entry.put("count", each.count(), c.budget());
-                        frequencies.append(entry, c.budget());
-                    }
-                    return frequencies;
-                });
+                (c, a) -> frequencies(a[0], 1, c));
         registry.add(
                 "apoc.coll.frequenciesAsMap(list: LIST): MAP",
                 "The count of each element, by its string.",
@@ -275,6 +288,19 @@ final class ApocListFunctions {
         return kept;
     }
 
+    private static ListValue frequencies(@Nullable Object list, int least, CallContext context) {
+        var frequencies = new ListValue();
+        for (Occurrences each : counted(elements(list), context)) {
+            if (each.count() >= least) {
+                var entry = new MapValue();
+                entry.put("item", each.element(), context.budget());
+                entry.put("count", each.count(), context.budget());
+                frequencies.append(entry, context.budget());
+            }
+        }
+        return frequencies;
+    }
+
     private record Occurrences(@Nullable Object element, long count) {}
 
     private static Collection<Occurrences> counted(List<?> list, CallContext context) {
@@ -298,7 +324,7 @@ final class ApocListFunctions {
     }
 
     /** A missing property is less than all others. */
-    private static Comparator<@Nullable Object> byProperty(String key, CallContext context) {
+    static Comparator<@Nullable Object> byProperty(String key, CallContext context) {
         boolean ascends = key.startsWith("^");
         String name = ascends ? key.substring(1) : key;
         Comparator<@Nullable Object> values =

@@ -44,19 +44,7 @@ final class ApocMapFunctions {
         registry.add(
                 "apoc.map.fromPairs(pairs: LIST): MAP",
                 "From lists of a key and a value.",
-                (c, a) -> {
-                    var map = new MapValue();
-                    for (Object each : elements(a[0])) {
-                        List<?> pair = elements(each);
-                        if (!pair.isEmpty()) {
-                            map.put(
-                                    key(pair.getFirst()),
-                                    pair.size() > 1 ? pair.get(1) : null,
-                                    c.budget());
-                        }
-                    }
-                    return map;
-                });
+                (c, a) -> fromPairs(a[0], c));
         registry.add(
                 "apoc.map.fromLists(keys: LIST, values: LIST): MAP",
                 "From keys and as many values.",
@@ -64,10 +52,20 @@ final class ApocMapFunctions {
         registry.add(
                 "apoc.map.fromValues(values: LIST): MAP",
                 "From keys and values by turns.",
-                (c, a) -> {
-                    List<?> all = ListValue.of(elements(a[0]), c.budget());
-                    return zipped(everyOther(all, 0), everyOther(all, 1), c);
-                });
+                (c, a) -> fromValues(a[0], c));
+        registry.add(
+                "apoc.map.setPairs(map: MAP, pairs: LIST): MAP",
+                "The map with the entries of `fromPairs`.",
+                (c, a) -> merged(Arrays.asList(a[0], fromPairs(a[1], c)), c));
+        registry.add(
+                "apoc.map.setLists(map: MAP, keys: LIST, values: LIST): MAP",
+                "The map with the entries of `fromLists`.",
+                (c, a) ->
+                        merged(Arrays.asList(a[0], zipped(elements(a[1]), elements(a[2]), c)), c));
+        registry.add(
+                "apoc.map.setValues(map: MAP, values: LIST): MAP",
+                "The map with the entries of `fromValues`.",
+                (c, a) -> merged(Arrays.asList(a[0], fromValues(a[1], c)), c));
         registry.add(
                 "apoc.map.merge(a: MAP, b: MAP): MAP",
                 "The entries of both maps; the second wins.",
@@ -92,14 +90,16 @@ final class ApocMapFunctions {
     }
 
     private static void registerChanges(FunctionLibrary.Registry registry) {
-        registry.add(
-                "apoc.map.setKey(map: MAP, key: STRING, value: ANY): MAP",
-                "The map with an entry.",
-                (c, a) ->
-                        merged(
-                                Arrays.asList(
-                                        a[0], Collections.singletonMap(text(NAME, a[1]), a[2])),
-                                c));
+        for (String name : List.of("setKey", "setEntry")) {
+            registry.add(
+                    "apoc.map." + name + "(map: MAP, key: STRING, value: ANY): MAP",
+                    "The map with an entry.",
+                    (c, a) ->
+                            merged(
+                                    Arrays.asList(
+                                            a[0], Collections.singletonMap(text(NAME, a[1]), a[2])),
+                                    c));
+        }
         registry.add(
                 "apoc.map.removeKey(map: MAP, key: STRING, config?: MAP): MAP",
                 "The map without a key; `{recursive: true}` includes inner maps.",
@@ -159,22 +159,11 @@ final class ApocMapFunctions {
         registry.add(
                 "apoc.map.submap(map: MAP, keys: LIST, defaults?: LIST, fail?: BOOLEAN): MAP",
                 "Some entries, each as by `apoc.map.get`.",
-                (c, a) -> {
-                    Map<String, @Nullable Object> map = map(NAME, a[0]);
-                    Iterator<?> defaults = elements(a.length > 2 ? a[2] : null).iterator();
-                    var chosen = new MapValue();
-                    for (Object key : elements(a[1])) {
-                        chosen.put(
-                                text(NAME, key),
-                                get(
-                                        map,
-                                        text(NAME, key),
-                                        defaults.hasNext() ? defaults.next() : null,
-                                        optional(Boolean.class, NAME, a, 3, true)),
-                                c.budget());
-                    }
-                    return chosen;
-                });
+                (c, a) -> zipped(elements(a[1]), getAll(a, c), c));
+        registry.add(
+                "apoc.map.mget(map: MAP, keys: LIST, defaults?: LIST, fail?: BOOLEAN): LIST",
+                "Their values.",
+                (c, a) -> getAll(a, c));
         registry.add(
                 "apoc.map.values(map: MAP, keys?: LIST, addNulls?: BOOLEAN): LIST",
                 "The values of some keys.",
@@ -240,6 +229,42 @@ final class ApocMapFunctions {
 
     private static Set<String> keys(@Nullable Object list) {
         return elements(list).stream().map(each -> text(NAME, each)).collect(Collectors.toSet());
+    }
+
+    private static MapValue fromPairs(@Nullable Object pairs, CallContext context) {
+        var map = new MapValue();
+        for (Object each : elements(pairs)) {
+            context.budget().step();
+            List<?> pair = elements(each);
+            if (!pair.isEmpty()) {
+                map.put(
+                        key(pair.getFirst()),
+                        pair.size() > 1 ? pair.get(1) : null,
+                        context.budget());
+            }
+        }
+        return map;
+    }
+
+    private static MapValue fromValues(@Nullable Object values, CallContext context) {
+        List<?> all = ListValue.of(elements(values), context.budget());
+        return zipped(everyOther(all, 0), everyOther(all, 1), context);
+    }
+
+    private static ListValue getAll(@Nullable Object[] arguments, CallContext context) {
+        Map<String, @Nullable Object> map = map(NAME, arguments[0]);
+        Iterator<?> defaults = elements(arguments.length > 2 ? arguments[2] : null).iterator();
+        var values = new ListValue();
+        for (Object key : elements(arguments[1])) {
+            values.append(
+                    get(
+                            map,
+                            text(NAME, key),
+                            defaults.hasNext() ? defaults.next() : null,
+                            optional(Boolean.class, NAME, arguments, 3, true)),
+                    context.budget());
+        }
+        return values;
     }
 
     private static List<?> everyOther(List<?> list, int first) {
