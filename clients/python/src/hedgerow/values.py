@@ -101,14 +101,6 @@ class Path:
         return " → ".join(_key_text(node.key) for node in self.nodes)
 
 
-@dataclass(frozen=True, slots=True)
-class Point:
-    """A point of Cypher: the id of its coordinate reference system, and two or three coordinates."""
-
-    srid: int
-    coordinates: tuple[float, ...]
-
-
 def _key_text(key: Any) -> str:
     return ", ".join(map(str, key)) if isinstance(key, tuple) else str(key)
 
@@ -239,7 +231,6 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         json.get("id"),
     ),
     "$path": _path,
-    "$point": lambda json: Point(json[0], tuple(map(decode, json[1:]))),
     "$map": lambda json: {name: decode(value) for name, value in json.items()},
 }
 

@@ -276,11 +276,6 @@ public final class Graph {
         branches.protect(tx, name, protect, selfMerge);
     }
 
-    /** Whether a branch exists and is protected. */
-    public boolean isProtected(String name) {
-        return findBranch(name).filter(branch -> branch.rules().isProtected()).isPresent();
-    }
-
     /** Whether any branch is protected at the reader's timestamp. */
     public boolean hasProtectedBranch(Reader reader) {
         return branches.anyProtected(reader);

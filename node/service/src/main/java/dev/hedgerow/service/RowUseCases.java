@@ -7,13 +7,11 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Difference;
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
@@ -297,69 +295,33 @@ public final class RowUseCases {
         return captions;
     }
 
-    /** A request to unify the duplicates of a merge. */
-    public record Unify(String from, String into, Optional<String> message, Optional<String> key) {}
-
     /**
      * Gives the nodes of a branch the ids of their duplicates in the target branch, with one commit
      * on the former. It takes a limited number, so callers repeat it until it changes nothing.
      *
      * @throws HedgerowException PRECONDITION_FAILED if the branch gets a commit meanwhile
      */
-    public NamedResult unify(Principal principal, String graph, Unify unify) {
-        Graph open = authorizer.commit(principal, "unify duplicates", graph, unify.from());
-        String act = "unify with " + unify.into();
-        Optional<IdempotencyKey> key = idempotency(principal, unify.key());
-        WriteOutcome.Committed outcome =
-                key.flatMap(each -> open.replay(each, unify.from(), act))
-                        .orElseGet(() ->
-                                serviceDependencies.charged(
-                                        principal,
-                                        () -> {
-                                            Unification found =
-                                                    Unification.of(
-                                                            open,
-                                                            MergeRequest.of(
-                                                                    unify.from(),
-                                                                    unify.into(),
-                                                                    principal.actor()));
-                                            String message =
-                                                    unify.message()
-                                                            .orElse(
-                                                                    "Unify duplicates with "
-                                                                            + unify.into());
-                                            return found.rows().isEmpty()
-                                                    ? new WriteOutcome.Committed(
-                                                            found.head(), Counts.NONE, false)
-                                                    : open.write(
-                                                                    new WriteRequest(
-                                                                                    unify.from(),
-                                                                                    found.rows(),
-                                                                                    Optional.of(
-                                                                                            found
-                                                                                                    .head()),
-                                                                                    message,
-                                                                                    principal
-                                                                                            .actor(),
-                                                                                    key)
-                                                                            .computedBy(
-                                                                                    new Statement(
-                                                                                            act,
-                                                                                            new Statement
-                                                                                                    .ReadSet(
-                                                                                                    found
-                                                                                                            .head(),
-                                                                                                    Set
-                                                                                                            .of(),
-                                                                                                    List
-                                                                                                            .of(),
-                                                                                                    List
-                                                                                                            .of(),
-                                                                                                    List
-                                                                                                            .of()))))
-                                                            .orThrow();
-                                        }));
-        return new NamedResult(open.entry().name(), unify.from(), outcome);
+    public NamedResult unify(
+            Principal principal,
+            String graph,
+            String from,
+            String into,
+            Optional<String> message,
+            Optional<String> key) {
+        Graph open = authorizer.commit(principal, "unify duplicates", graph, from);
+        var request =
+                new WriteRequest(
+                        from,
+                        List.of(),
+                        Optional.empty(),
+                        message.orElse("Unify duplicates with " + into),
+                        principal.actor(),
+                        idempotency(principal, key));
+        return new NamedResult(
+                open.entry().name(),
+                from,
+                serviceDependencies.charged(
+                        principal, () -> Unification.commit(open, into, request)));
     }
 
     /** The changes of one node, with the name of its graph. */

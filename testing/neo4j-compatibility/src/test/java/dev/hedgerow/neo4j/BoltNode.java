@@ -2,10 +2,12 @@ package dev.hedgerow.neo4j;
 
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.Driver;
 import org.neo4j.driver.GraphDatabase;
@@ -13,8 +15,10 @@ import org.neo4j.driver.GraphDatabase;
 /** The packaged node with Bolt, one for all tests of a class. */
 final class BoltNode implements AutoCloseable {
     private final PackagedNode node;
+    private final Path folder;
 
     BoltNode(Path folder) {
+        this.folder = folder;
         node =
                 new PackagedNode(
                         PackagedNode.distribution(),
@@ -43,9 +47,23 @@ final class BoltNode implements AutoCloseable {
         return GraphDatabase.driver(url(), AuthTokens.basic(user, token()));
     }
 
+    /** Runs the command line against the node, with a password for Neo4j. */
+    PackagedCommand.Result command(String password, String... arguments) {
+        return new PackagedCommand(PackagedNode.distribution(), folder)
+                .run(
+                        Map.of(
+                                "HEDGEROW_URL",
+                                node.url(),
+                                "HEDGEROW_TOKEN",
+                                token(),
+                                "NEO4J_PASSWORD",
+                                password),
+                        arguments);
+    }
+
     /** Creates an open graph, and returns its name. */
     String graph(String name) {
-        var _ = rest().graphs().create(name, "open");
+        var _ = rest().graphs().create(name);
         return name;
     }
 

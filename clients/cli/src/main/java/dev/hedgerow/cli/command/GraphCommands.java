@@ -7,6 +7,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
@@ -77,6 +78,21 @@ public final class GraphCommands {
                                             g.commit()));
                     warnAboutKeys(session.node().graph(g.name()).schema(Optional.empty()));
                 });
+    }
+
+    @Command(
+            name = "convert",
+            description =
+                    "Create a graph with a schema from an open graph; the history stays with the open one")
+    int convert(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "NEW") String name,
+            @Option(
+                            names = "--preview",
+                            description = "Show the schema and what does not fit it; write nothing")
+                    boolean preview)
+            throws IOException {
+        return new GraphConversion(session, graphAddress).run(name, preview);
     }
 
     /** Warns about types without a key, because a key cannot be added later. */

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
@@ -31,6 +32,7 @@ public final class ImportCommand {
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import shop customers.csv --sync
+              NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
             'hedgerow help loading-files' explains what becomes a type, a key and an edge.
             """;
@@ -49,7 +51,8 @@ public final class ImportCommand {
 
     @Command(
             name = "import",
-            description = "Create a graph from CSV, JSONL and Parquet files, or update it",
+            description =
+                    "Create a graph from CSV, JSONL and Parquet files or from Neo4j, or update it",
             footer = FOOTER)
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
@@ -85,6 +88,22 @@ public final class ImportCommand {
             throws IOException {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
+        if (files.stream().anyMatch(Neo4jImport::isAddress)) {
+            if (files.size() > 1
+                    || sync
+                    || missing != MissingNodes.CREATE
+                    || repeated != null
+                    || mark != null
+                    || nulls != null) {
+                throw UsageErrors.of(
+                        "A Neo4j database is copied as it is: leave out other files and their options");
+            }
+            if (exists || graphAddress.at().isPresent()) {
+                throw UsageErrors.of(
+                        "A Neo4j database is copied into a new graph: choose a name that is free, without a branch");
+            }
+            return new Neo4jImport(session, files.getFirst()).run(graphAddress.graph());
+        }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             InputFile.Progress progress =

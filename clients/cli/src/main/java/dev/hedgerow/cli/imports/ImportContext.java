@@ -107,7 +107,7 @@ record ImportContext(
         }
     }
 
-    private static Load.Listener listener(ProgressBar progressBar) {
+    static Load.Listener listener(ProgressBar progressBar) {
         return new Load.Listener() {
             @Override
             public void sent(long bytes, long total) {

@@ -7,6 +7,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public final class Session {
 
     public Environment environment() {
         return world;
+    }
+
+    /** A variable of the environment. */
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name));
     }
 
     /** The client for the node. The first call finds the node. */

@@ -26,7 +26,6 @@ import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.MergeUseCases;
 import dev.hedgerow.service.Principal;
-import dev.hedgerow.service.RowUseCases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,15 +71,19 @@ final class MergeRoutes {
                 restContext.caller(
                         call.allowQueryParameters(), AccessLevel.WRITE, "unify duplicates");
         History.Unify body = call.body(History.Unify.class);
-        var unify =
-                new RowUseCases.Unify(
-                        body.from(), RestContext.branch(body.into()), body.message(), call.key());
+
         return Reply.ok(
                 RowViews.written(
                         restContext
                                 .useCases()
                                 .rows()
-                                .unify(principal, RestContext.graph(call), unify)));
+                                .unify(
+                                        principal,
+                                        RestContext.graph(call),
+                                        body.from(),
+                                        RestContext.branch(body.into()),
+                                        body.message(),
+                                        call.key())));
     }
 
     private Reply previewPick(Call call, Source source) {

@@ -159,7 +159,7 @@ public final class Authorizer {
      */
     public Graph publish(Principal principal, String what, String nameOrId, String branch) {
         Graph graph = branch(principal, what, nameOrId, branch);
-        if (graph.isProtected(branch)) {
+        if (isProtected(graph, branch)) {
             check(
                     principal,
                     AccessLevel.ADMINISTER,
@@ -208,7 +208,7 @@ public final class Authorizer {
 
     /** Whether the protection of a branch allows the caller to commit. */
     public boolean mayCommit(Principal principal, Graph graph, String branch) {
-        return principal.right().includes(AccessLevel.ADMINISTER) || !graph.isProtected(branch);
+        return principal.right().includes(AccessLevel.ADMINISTER) || !isProtected(graph, branch);
     }
 
     /**
@@ -248,5 +248,9 @@ public final class Authorizer {
                         .orElse("");
         return HedgerowException.of(
                 Failure.GRAPH_NOT_FOUND, "There is no graph '%s'%s".formatted(nameOrId, meant));
+    }
+
+    private static boolean isProtected(Graph graph, String branch) {
+        return graph.findBranch(branch).filter(found -> found.rules().isProtected()).isPresent();
     }
 }

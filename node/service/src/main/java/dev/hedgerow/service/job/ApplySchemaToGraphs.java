@@ -208,7 +208,7 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
     }
 
     private static void checkProtection(Graph graph, Request request) {
-        if (!request.administers() && graph.isProtected(Branch.MAIN)) {
+        if (!request.administers() && graph.branch(Branch.MAIN).rules().isProtected()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The branch main is protected: this needs the right to administer");

@@ -3,6 +3,7 @@ package dev.hedgerow.service.review;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -11,7 +12,10 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -65,12 +69,43 @@ public final class Unification {
     }
 
     /**
+     * Commits the rows for the first duplicates of a merge.
+     *
+     * @param request of the merged branch; its rows are ignored
+     * @return without counts if there are none
+     */
+    public static WriteOutcome.Committed commit(Graph graph, String into, WriteRequest request) {
+        String act = "unify with " + into;
+        return request.idempotencyKey()
+                .flatMap(key -> graph.replay(key, request.branch(), act))
+                .orElseGet(() -> {
+                    Unification found =
+                            of(graph, MergeRequest.of(request.branch(), into, request.actor()));
+                    var reads =
+                            new Statement.ReadSet(
+                                    found.head, Set.of(), List.of(), List.of(), List.of());
+                    return found.rows.isEmpty()
+                            ? new WriteOutcome.Committed(found.head, Counts.NONE, false)
+                            : graph.write(
+                                            new WriteRequest(
+                                                            request.branch(),
+                                                            found.rows,
+                                                            Optional.of(found.head),
+                                                            request.message(),
+                                                            request.actor(),
+                                                            request.idempotencyKey())
+                                                    .computedBy(new Statement(act, reads)))
+                                    .orThrow();
+                });
+    }
+
+    /**
      * Finds the rows for the first duplicates of a merge. A node takes part in one of them; its
      * others are found again.
      *
      * @throws HedgerowException INVALID_REQUEST for a graph with a schema
      */
-    public static Unification of(Graph graph, MergeRequest merge) {
+    private static Unification of(Graph graph, MergeRequest merge) {
         if (!graph.schema(merge.from()).isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -96,16 +131,6 @@ public final class Unification {
             }
             after = Optional.of(preview.conflicts().getLast().id());
         }
-    }
-
-    /** The commit of the merged branch that the rows apply to. */
-    public CommitTimestamp head() {
-        return head;
-    }
-
-    /** Empty if the merge has no duplicates. */
-    public List<Row> rows() {
-        return List.copyOf(rows);
     }
 
     private void move(List<MergeConflict> conflicts) {
