@@ -234,7 +234,7 @@ public final class BranchCommands {
                                                             : "")));
             if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
                 session.print(
-                        "Make one node of each duplicate with 'hedgerow unify', then merge again");
+                        "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
             }
         }
     }

@@ -14,6 +14,7 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ChangeTable;
+import dev.hedgerow.cli.terminal.CommitTable;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -440,22 +441,29 @@ public final class RowCommands {
                             names = {"-n", "--limit"},
                             paramLabel = "N",
                             defaultValue = "20")
-                    int limit) {
+                    int limit,
+            @Option(
+                            names = "--no-fold",
+                            description =
+                                    "List every commit, also those that repeat the author and message of the one before")
+                    boolean isUnfolded) {
         GraphClient calls = session.node().graph(graphAddress.graph());
         History.Log log = calls.log(graphAddress.branch(), Optional.of(limit), Optional.empty());
-        Table table = Table.of("COMMIT", "AT", "BY", "WHAT", "MESSAGE");
-        for (History.Commit commit : log.commits()) {
-            String merged = commit.mergedFrom().map(from -> " (merge of " + from + ")").orElse("");
-            table.row(
-                    commit.commit(),
-                    TextFormat.moment(commit.at()),
-                    commit.actor(),
-                    CellFormat.counts(commit.counts())
-                            + merged
-                            + (commit.readable() ? "" : " (expired)"),
-                    commit.message());
-        }
-        return session.answer(log, l -> session.table(table, "There are no commits."));
+        return session.answer(
+                log,
+                first ->
+                        session.table(
+                                CommitTable.of(
+                                        first,
+                                        isUnfolded
+                                                ? Optional.empty()
+                                                : Optional.of(after ->
+                                                        calls.log(
+                                                                graphAddress.branch(),
+                                                                Optional.of(CommitTable.PAGE),
+                                                                Optional.of(after))),
+                                        limit),
+                                "There are no commits."));
     }
 
     @Command(name = "diff", description = "Count and list the rows that differ between two views")
