@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.AlsoReplicated;
@@ -66,13 +67,18 @@ class GraphTransactionTest {
                 public <T extends @Nullable Object> Outcome<T> transact(
                         TransactionOptions options, Function<Transaction, T> function) {
                     Outcome<T> outcome = super.transact(options, function);
-                    if (losesOutcome.getAndSet(false)) {
+                    if (options.token().isPresent() && losesOutcome.getAndSet(false)) {
                         throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
                     }
                     return outcome;
                 }
             };
-    private final Graphs graphs = new Graphs(unreliable, environment);
+    private final Graphs graphs =
+            new Graphs(
+                    unreliable,
+                    environment,
+                    new LoadRequest.Limits(
+                            LoadRequest.Limits.temporary().folder(), 100_000, 1 << 20));
     private final Graph graph =
             graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
     private final Queries queries = node();
@@ -531,18 +537,21 @@ class GraphTransactionTest {
 
     @Test
     void commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce() {
-        var key = new IdempotencyKey("key", environment.clock().instant());
-        try (var transaction = begin()) {
-            run(transaction, "CREATE (:Log)");
-            losesOutcome.set(true);
-            transaction.commit(
-                    _ -> new WriteAccess.Author("ann", "", Optional.of(key)),
-                    Duration.ofSeconds(30));
+        // the second commit is a bulk load
+        for (int rows : List.of(1, 2_000)) {
+            var key = new IdempotencyKey("key" + rows, environment.clock().instant());
+            try (var transaction = begin()) {
+                run(transaction, "UNWIND range(1, %d) AS n CREATE (:Log {n: n})".formatted(rows));
+                losesOutcome.set(true);
+                transaction.commit(
+                        _ -> new WriteAccess.Author("ann", "", Optional.of(key)),
+                        Duration.ofSeconds(30));
 
-            assertThat(losesOutcome).isFalse();
-            assertThat(transaction.committed()).contains(graph.head("main"));
+                assertThat(losesOutcome).isFalse();
+                assertThat(transaction.committed()).contains(graph.head("main"));
+            }
         }
-        assertThat(auto("MATCH (l:Log) RETURN count(l)")).isEqualTo("[[1]]");
+        assertThat(auto("MATCH (l:Log) RETURN count(l)")).isEqualTo("[[2001]]");
     }
 
     @Test

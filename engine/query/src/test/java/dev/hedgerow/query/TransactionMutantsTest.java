@@ -24,20 +24,21 @@ final class TransactionMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                            secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
-                            clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit()) | true
-                            writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
-                            writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
-                            clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
-                            lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
-                            deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
-                            deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
-                            relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deleted.isEmpty() | false
-                            commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
-                            writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
-                            duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
-                            serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.dependencies(current().schema(), current().commit())
-                            commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = repeated(write, e); | throw e;
+                                    secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
+                                    clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit()) | true
+                                    writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
+                                    writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
+                                    clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
+                                    lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
+                                    deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
+                                    deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
+                                    relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deleted.isEmpty() | false
+                                    commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
+                                    writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
+                                    duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
+                                    serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.dependencies(current().schema(), current().commit())
+                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = repeated(write, e); | throw e;
+                            commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | return outcome instanceof Committed | return true
                     changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken | Workspace | memory.reserve(bytes); | bytes = 0;
                     """)
     void testFailsWithoutItsProtection(
@@ -58,6 +59,22 @@ final class TransactionMutantsTest {
                         mutant.run(
                                 OpenGraphTransactionTest.class,
                                 "mergeCreatesOneNodeAlsoIfAllItsDerivedIdsAreTaken",
+                                folder))
+                .isPresent();
+    }
+
+    @Test
+    void waiterThatKeepsItsSlotBlocksOthers(@TempDir Path folder) throws Exception {
+        var mutant =
+                new Mutant(
+                        "query.Update",
+                        ": runAndCommit();",
+                        ": executor.admitted(call, held -> { var last = workspace.runAndCommit(() -> execute(held), this::signature, call.waitLimit()); return last.result(); });");
+
+        assertThat(
+                        mutant.run(
+                                GraphTransactionTest.class,
+                                "waitersReturnTheirSlotsAndOtherRowsStayWritable",
                                 folder))
                 .isPresent();
     }

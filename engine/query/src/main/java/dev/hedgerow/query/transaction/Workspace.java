@@ -420,12 +420,23 @@ public final class Workspace implements AutoCloseable {
         return graph.head(branch.name()).isAfter(current().commit());
     }
 
-    /** With its idempotency key, a commit is either replayed or made for the first time. */
+    /**
+     * With its idempotency key, a commit is either replayed or made for the first time. A bulk load
+     * checks its rows before its key, so it can be refused because of its own first commit.
+     */
     private WriteOutcome repeated(Statement.Write write, HedgerowException unknown) {
         Deadline deadline = shared.clock().deadline(LOOKUP_MAX);
         while (!deadline.passed(shared.clock())) {
             try {
-                return graph.commit(write);
+                WriteOutcome outcome = graph.commit(write);
+                return outcome instanceof Committed
+                        ? outcome
+                        : graph.replay(
+                                        write.idempotencyKey().orElseThrow(),
+                                        write.branch(),
+                                        write.statement().text())
+                                .<WriteOutcome>map(first -> first)
+                                .orElse(outcome);
             } catch (HedgerowException e) {
                 shared.clock().sleep(LOOKUP_PAUSE);
             }

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Checks the {@code @unique} values that a change set releases and claims. It checks them for the
@@ -132,10 +134,17 @@ public final class Uniqueness {
 
     /** Reports two nodes or edges with the same unique values. */
     public static Violation alike(String place, EntityKey one, EntityKey other, String values) {
+        // neomodel recognizes a duplicate by the words "already exists with label"
+        boolean isOpenNode =
+                one instanceof EntityKey.NodeKey(String type, List<Object> key)
+                        && type.equals(OpenRow.NODE)
+                        && key.getFirst() instanceof UUID;
         return new Violation(
                 place,
                 "%s and %s have the same %s, which must be unique".formatted(one, other, values),
-                "change one of them");
+                isOpenNode
+                        ? "a node already exists with label and values like these: use MERGE, or change one of them"
+                        : "change one of them");
     }
 
     void write(Transaction tx) {

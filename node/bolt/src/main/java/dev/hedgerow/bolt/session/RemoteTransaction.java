@@ -48,9 +48,10 @@ final class RemoteTransaction implements OpenTransaction {
 
     @Override
     public Link.State handle(Request request) {
-        boolean mayCommit = isAutoCommit || request.kind() == Request.Kind.COMMIT;
+        boolean isCommit = request.kind() == Request.Kind.COMMIT;
         try {
-            return tunnel.exchange(request.encoded(), wire::relay, cancellation::isRequested);
+            return tunnel.exchange(
+                    request.encoded(), wire::relay, () -> !isCommit && cancellation.isRequested());
         } catch (HedgerowException e) {
             if (tunnel.isInMessage()) {
                 throw new Disconnected();
@@ -58,7 +59,7 @@ final class RemoteTransaction implements OpenTransaction {
             if (e.failure() == Failure.CANCELLED) {
                 throw e;
             }
-            throw mayCommit
+            throw isAutoCommit || isCommit
                     ? HedgerowException.of(
                             Failure.OUTCOME_UNKNOWN,
                             "The member that writes this graph did not answer, so the transaction may or may not be committed. Read the graph to find out: "
