@@ -78,4 +78,20 @@ final class TransactionMutantsTest {
                                 folder))
                 .isPresent();
     }
+
+    @Test
+    void mutantWithoutEffectPasses(@TempDir Path folder) throws Exception {
+        var mutant =
+                new Mutant(
+                        "query.transaction.LockRequests",
+                        "merged.forEach(",
+                        "List.copyOf(merged).forEach(");
+
+        assertThat(
+                        mutant.run(
+                                GraphTransactionTest.class,
+                                "secondMergeOfAPatternWaitsAndFindsIt",
+                                folder))
+                .isEmpty();
+    }
 }
