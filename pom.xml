@@ -61,6 +61,7 @@
     <dep.assertj>3.27.7</dep.assertj>
     <dep.jackson>3.3.1</dep.jackson>
     <dep.jacoco>0.8.16</dep.jacoco>
+    <dep.cypher>2026.10.2</dep.cypher>
     <dep.mcp>2.2.0</dep.mcp>
     <dep.parquet>1.18.2</dep.parquet>
     <dep.snappy>1.1.10.8</dep.snappy>
@@ -114,7 +115,8 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.18.0</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.18.0</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></dependency>
-      <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId><version>2026.10.2</version></dependency>
+      <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId><version>${dep.cypher}</version></dependency>
+      <dependency><groupId>org.neo4j</groupId><artifactId>cypher-antlr-common</artifactId><version>${dep.cypher}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.3.0</version></dependency>

@@ -11,6 +11,7 @@
   <artifactId>cypher</artifactId>
   <dependencies>
     <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId></dependency>
+    <dependency><groupId>org.neo4j</groupId><artifactId>cypher-antlr-common</artifactId></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>

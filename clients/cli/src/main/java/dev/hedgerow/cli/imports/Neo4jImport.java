@@ -27,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.AuthToken;
@@ -52,6 +54,12 @@ final class Neo4jImport {
     private static final Pattern ADDRESS = Pattern.compile("(bolt|neo4j)(\\+s|\\+ssc)?://.*");
     private static final Set<String> INDEXES = Set.of("RANGE", "TEXT", "POINT");
     private static final int STRIDE = 1_000;
+
+    /**
+     * The driver reports each of its instances. A logger keeps its level only while it is
+     * referenced.
+     */
+    private static final Logger DRIVER_LOG = Logger.getLogger("org.neo4j");
 
     private final Session session;
     private final URI source;
@@ -130,6 +138,7 @@ final class Neo4jImport {
                 session.variable("NEO4J_PASSWORD")
                         .map(password -> AuthTokens.basic(user, password))
                         .orElseGet(AuthTokens::none);
+        DRIVER_LOG.setLevel(Level.SEVERE);
         var options = SessionConfig.builder().withDefaultAccessMode(AccessMode.READ);
         if (source.getPath().length() > 1) {
             options.withDatabase(source.getPath().substring(1));
