@@ -1,5 +1,7 @@
 package dev.hedgerow.query;
 
+import java.util.List;
+
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.RowSink;
@@ -98,18 +100,8 @@ final class Batches implements PreparedQuery.Transactions {
                             GraphVersion head = executor.version(admitted, call.at());
                             requireSchema(head);
                             var isWanted = new AtomicBoolean(true);
-                            var rows =
-                                    new StreamedRows(
-                                            admitted.account(),
-                                            Long.MAX_VALUE,
-                                            page ->
-                                                    page.rows()
-                                                            .forEach(row ->
-                                                                    isWanted.set(
-                                                                            isWanted.get()
-                                                                                    && sink.accept(
-                                                                                            row))));
-                            PreparedQuery.Summary summary =
+                            var rows = new StreamedRows(admitted.account(), Long.MAX_VALUE, page -> isWanted.set(isWanted.get() && send(page, sink)));
+PreparedQuery.Summary summary =
                                     executor.execute(
                                             admitted,
                                             query,
@@ -121,8 +113,10 @@ final class Batches implements PreparedQuery.Transactions {
                         });
     }
 
-    @Override
-    public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
+    /** Returns whether more rows are wanted. */
+    private static boolean send(QueryStream.Page page, RowSink sink) { for (List<@Nullable Object> row : page.rows()) { if (!sink.accept(row)) { return false; } } return true; }
+
+    @Override public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
         try (Workspace own =
                 executor.workspace(
                         call.graph(),

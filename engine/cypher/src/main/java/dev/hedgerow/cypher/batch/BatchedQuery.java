@@ -175,7 +175,7 @@ public final class BatchedQuery {
     /** The parameters of a query that begins with some rows. */
     static Map<String, @Nullable Object> with(
             Map<String, @Nullable Object> parameters, List<List<@Nullable Object>> rows) {
-        var all = new HashMap<>(parameters);
+        var all = new HashMap<String, @Nullable Object>(parameters);
         all.put(ROWS, rows);
         return all;
     }

@@ -178,15 +178,8 @@ public record EntityScan(
          */
         private Cursor seekLabelled(Map<String, ValueRange> ranges) {
             var rest = new LinkedHashMap<>(ranges);
-            List<?> all =
-                    rest.remove(ALL_LABELS) instanceof ValueRange range
-                            ? (List<?>) range.point()
-                            : null;
-            List<?> any =
-                    rest.remove(ANY_LABEL) instanceof ValueRange range
-                            ? (List<?>) range.point()
-                            : null;
-            if (labelled.size() == LABELLED_MAX) {
+            List<?> all = names(rest.remove(ALL_LABELS)); List<?> any = names(rest.remove(ANY_LABEL));
+if (labelled.size() == LABELLED_MAX) {
                 labelled.clear();
             }
             EntitySet selected =
@@ -267,7 +260,9 @@ public record EntityScan(
             return kept;
         }
 
-        private Cursor seek(Map<String, ValueRange> ranges) {
+        private static @Nullable List<?> names(@Nullable ValueRange range) { return range == null ? null : (List<?>) range.point(); }
+
+private Cursor seek(Map<String, ValueRange> ranges) {
             ValueRange number = ranges.get(NUMBER);
             if (number != null) {
                 return number.point() instanceof Number id

@@ -257,8 +257,7 @@ final class MetaProcedures {
                     sample.labels()
                             .forEach((label, profile) -> {
                                 call.budget().step();
-                                if (profile.outgoing().get(type)
-                                        instanceof LabelProfile.Outgoing out) {
+                                LabelProfile.Outgoing out = profile.outgoing().get(type); if (out != null) {
                                     all.computeIfAbsent(label, _ -> new TreeMap<>())
                                             .put(
                                                     type,

@@ -121,11 +121,12 @@ final class FunctionCheck {
     }
 
     private static void checkType(FunctionCall call, Signature signature, StaticType type) {
-        // openCypher has an ArgumentError at run time for range
+        List<String> accepted = DECLARATIONS.get(type);
+// openCypher has an ArgumentError at run time for range
         boolean isWrongLiteral =
                 call.arguments().getFirst() instanceof Expression.Literal
                         && !call.name().equals("range")
-                        && DECLARATIONS.get(type) instanceof List<String> accepted
+                        && accepted != null
                         && accepted.stream().noneMatch(signature.firstType()::contains);
         if (isWrongLiteral || UNSUITABLE.getOrDefault(call.name(), Set.of()).contains(type)) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(

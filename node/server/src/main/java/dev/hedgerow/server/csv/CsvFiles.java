@@ -93,10 +93,7 @@ public final class CsvFiles implements Cypher.CsvSource {
                         List.of(
                                 Path.of(uri.getPath()),
                                 folder.resolve(uri.getPath().replaceFirst("^/+", "")))) {
-                    if (Files.isRegularFile(path)
-                            && Files.isDirectory(folder)
-                            && path.toRealPath() instanceof Path real
-                            && real.startsWith(folder.toRealPath())) {
+                    Path real = Files.isRegularFile(path) ? path.toRealPath() : null; if (real != null && Files.isDirectory(folder) && real.startsWith(folder.toRealPath())) {
                         return Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS);
                     }
                 }
