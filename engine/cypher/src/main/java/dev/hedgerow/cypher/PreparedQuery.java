@@ -95,7 +95,7 @@ public final class PreparedQuery {
     }
 
     /** A name that the query reads and an open graph does not have. Line and column start at 1. */
-    public record Warning(Kind kind, String message, int line, int column) {
+    public record Notification(Kind kind, String message, int line, int column) {
         /** What the name stands for. */
         public enum Kind {
             LABEL,
@@ -222,7 +222,7 @@ public final class PreparedQuery {
     }
 
     /** A planner hint, and the first few names that the query reads and an open graph lacks. */
-    public List<Warning> warnings(GraphVocabulary vocabulary) {
+    public List<Notification> warnings(GraphVocabulary vocabulary) {
         return names.unknownTo(vocabulary);
     }
 

@@ -134,7 +134,7 @@ final class StatementsTest {
         PreparedQuery query =
                 cypher.prepare("MATCH (n:Persn)-[:R]->() SET n.seen = n.nam, n:New", graph);
         assertThat(query.warnings(graph.vocabulary()))
-                .extracting(PreparedQuery.Warning::message)
+                .extracting(PreparedQuery.Notification::message)
                 .containsExactly(
                         "The label 'Persn' does not exist; did you mean `Person`?",
                         "The relationship type 'R' does not exist.",
@@ -161,8 +161,8 @@ final class StatementsTest {
 
         for (int run = 0; run < 2; run++) {
             assertThat(query.warnings(graph.vocabulary()))
-                    .extracting(PreparedQuery.Warning::kind)
-                    .containsExactly(PreparedQuery.Warning.Kind.HINT);
+                    .extracting(PreparedQuery.Notification::kind)
+                    .containsExactly(PreparedQuery.Notification.Kind.HINT);
         }
     }
 

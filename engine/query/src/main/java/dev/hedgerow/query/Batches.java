@@ -1,7 +1,5 @@
 package dev.hedgerow.query;
 
-import java.util.List;
-
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.RowSink;
@@ -12,6 +10,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.transaction.Workspace;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,8 +99,14 @@ final class Batches implements PreparedQuery.Transactions {
                             GraphVersion head = executor.version(admitted, call.at());
                             requireSchema(head);
                             var isWanted = new AtomicBoolean(true);
-                            var rows = new StreamedRows(admitted.account(), Long.MAX_VALUE, page -> isWanted.set(isWanted.get() && send(page, sink)));
-PreparedQuery.Summary summary =
+                            var rows =
+                                    new StreamedRows(
+                                            admitted.account(),
+                                            Long.MAX_VALUE,
+                                            page ->
+                                                    isWanted.set(
+                                                            isWanted.get() && send(page, sink)));
+                            PreparedQuery.Summary summary =
                                     executor.execute(
                                             admitted,
                                             query,
@@ -114,9 +119,17 @@ PreparedQuery.Summary summary =
     }
 
     /** Returns whether more rows are wanted. */
-    private static boolean send(QueryStream.Page page, RowSink sink) { for (List<@Nullable Object> row : page.rows()) { if (!sink.accept(row)) { return false; } } return true; }
+    private static boolean send(QueryStream.Page page, RowSink sink) {
+        for (List<@Nullable Object> row : page.rows()) {
+            if (!sink.accept(row)) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-    @Override public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
+    @Override
+    public Outcome commit(PreparedQuery query, Map<String, @Nullable Object> parameters) {
         try (Workspace own =
                 executor.workspace(
                         call.graph(),

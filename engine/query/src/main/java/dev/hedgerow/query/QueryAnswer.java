@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.admission.ResultRows;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public record QueryAnswer(
         Optional<WriteOutcome.Committed> committed,
         double milliseconds,
         Optional<SchemaRule.Command> command,
-        List<PreparedQuery.Warning> warnings) {
+        List<PreparedQuery.Notification> warnings) {
 
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryAnswer(
@@ -40,7 +41,7 @@ public record QueryAnswer(
             Optional<WriteOutcome.Committed> committed,
             double milliseconds,
             Optional<SchemaRule.Command> command,
-            List<PreparedQuery.Warning> warnings) {
+            List<PreparedQuery.Notification> warnings) {
         this.version = version;
         this.columns = List.copyOf(columns);
         this.rows = List.copyOf(rows);

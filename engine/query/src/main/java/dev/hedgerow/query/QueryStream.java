@@ -131,7 +131,7 @@ public final class QueryStream {
     }
 
     /** The names that it reads and the graph lacks. */
-    public List<PreparedQuery.Warning> warnings() {
+    public List<PreparedQuery.Notification> warnings() {
         return query.warnings(version.data().vocabulary());
     }
 

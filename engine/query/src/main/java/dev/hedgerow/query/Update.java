@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryExecutor.Call;
+import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
 import dev.hedgerow.query.transaction.Workspace;
 import java.util.Map;

@@ -163,7 +163,8 @@ final class StageRun {
     }
 
     private void keepFailed(Map<String, @Nullable Object> status) {
-        batch.forEach(row -> keep(row, Collections.<@Nullable Object>nCopies(stage.columns(), null), status));
+        batch.forEach(row ->
+                keep(row, Collections.<@Nullable Object>nCopies(stage.columns(), null), status));
     }
 
     private void keep(

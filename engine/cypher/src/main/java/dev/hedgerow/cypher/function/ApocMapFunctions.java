@@ -38,6 +38,7 @@ final class ApocMapFunctions {
         registerConstructors(registry);
         registerChanges(registry);
         registerAccess(registry);
+        registerAny(registry);
     }
 
     private static void registerConstructors(FunctionLibrary.Registry registry) {
@@ -194,6 +195,9 @@ final class ApocMapFunctions {
                             (key, value) -> pairs.append(Arrays.asList(key, value), c.budget()));
                     return pairs;
                 });
+    }
+
+    private static void registerAny(FunctionLibrary.Registry registry) {
         registry.add(
                 "apoc.any.property(value: ANY, key: STRING): ANY",
                 "A property of a map, node or relationship; null for other values.",

@@ -55,6 +55,10 @@ final class ApocTextFunctions {
                 "apoc.text.rpad(input: STRING, length: INTEGER, padding?: STRING): STRING",
                 "Pads at the right.",
                 (c, a) -> a[0] + padding(a, c));
+        registerOthers(registry);
+    }
+
+    private static void registerOthers(FunctionLibrary.Registry registry) {
         for (String name : List.of("distance", "levenshteinDistance")) {
             registry.add(
                     "apoc.text." + name + "(a: STRING, b: STRING): INTEGER",

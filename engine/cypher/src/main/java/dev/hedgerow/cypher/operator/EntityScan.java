@@ -178,8 +178,9 @@ public record EntityScan(
          */
         private Cursor seekLabelled(Map<String, ValueRange> ranges) {
             var rest = new LinkedHashMap<>(ranges);
-            List<?> all = names(rest.remove(ALL_LABELS)); List<?> any = names(rest.remove(ANY_LABEL));
-if (labelled.size() == LABELLED_MAX) {
+            List<?> all = names(rest.remove(ALL_LABELS));
+            List<?> any = names(rest.remove(ANY_LABEL));
+            if (labelled.size() == LABELLED_MAX) {
                 labelled.clear();
             }
             EntitySet selected =
@@ -260,9 +261,11 @@ if (labelled.size() == LABELLED_MAX) {
             return kept;
         }
 
-        private static @Nullable List<?> names(@Nullable ValueRange range) { return range == null ? null : (List<?>) range.point(); }
+        private static @Nullable List<?> names(@Nullable ValueRange range) {
+            return range == null ? null : (List<?>) range.point();
+        }
 
-private Cursor seek(Map<String, ValueRange> ranges) {
+        private Cursor seek(Map<String, ValueRange> ranges) {
             ValueRange number = ranges.get(NUMBER);
             if (number != null) {
                 return number.point() instanceof Number id

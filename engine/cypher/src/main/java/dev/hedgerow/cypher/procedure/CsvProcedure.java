@@ -74,7 +74,8 @@ public final class CsvProcedure implements Iterator<List<@Nullable Object>> {
     private MapValue named(List<@Nullable String> names, List<@Nullable String> fields) {
         var row = new MapValue();
         for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i); if (name != null) {
+            String name = names.get(i);
+            if (name != null) {
                 row.put(name, i < fields.size() ? fields.get(i) : null, call.budget());
             }
         }

@@ -36,6 +36,10 @@ final class DatabaseProcedures {
     private DatabaseProcedures() {}
 
     static List<Procedure> all() {
+        return Stream.concat(status().stream(), schemaAndUtilities().stream()).toList();
+    }
+
+    private static List<Procedure> status() {
         return List.of(
                 names(
                         "db.labels() YIELD label: STRING",
@@ -78,7 +82,11 @@ final class DatabaseProcedures {
                 Procedure.reading(
                         "db.resampleOutdatedIndexes()",
                         "Returns at once, because no statistics are outdated.",
-                        _ -> {}),
+                        _ -> {}));
+    }
+
+    private static List<Procedure> schemaAndUtilities() {
+        return List.of(
                 Procedure.reading(
                         "db.schema.nodeTypeProperties() YIELD nodeType: STRING, nodeLabels: LIST, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN",
                         "The properties of each set of labels. It reads all nodes.",

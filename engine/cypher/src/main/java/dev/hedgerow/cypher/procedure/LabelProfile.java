@@ -24,10 +24,10 @@ final class LabelProfile {
 
     private final PropertyCensus properties;
     private final Set<String> otherLabels = new LinkedHashSet<>();
-    private final Map<String, Outgoing> outgoing = new TreeMap<>();
+    private final Map<String, OutgoingType> outgoing = new TreeMap<>();
 
     /** The relationships of one type that leave the sampled nodes. */
-    static final class Outgoing {
+    static final class OutgoingType {
         private final Set<String> targets = new LinkedHashSet<>();
         private long nodes;
         private long leaving;
@@ -76,7 +76,7 @@ final class LabelProfile {
             leaving.of(new NodeValue(graph, node)).stream()
                     .collect(Collectors.groupingBy(each -> each.relationship().type()))
                     .forEach((type, hops) -> {
-                        Outgoing own = outgoing.computeIfAbsent(type, _ -> new Outgoing());
+                        OutgoingType own = outgoing.computeIfAbsent(type, _ -> new OutgoingType());
                         own.nodes++;
                         own.leaving += hops.size();
                         own.arriving +=
@@ -112,7 +112,7 @@ final class LabelProfile {
     }
 
     /** By type. */
-    Map<String, Outgoing> outgoing() {
+    Map<String, OutgoingType> outgoing() {
         return outgoing;
     }
 }

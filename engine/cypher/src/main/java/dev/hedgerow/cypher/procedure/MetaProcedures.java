@@ -158,7 +158,11 @@ final class MetaProcedures {
     }
 
     private static void emit(
-            Call call, String label, String property, LabelProfile.Outgoing out, String element) {
+            Call call,
+            String label,
+            String property,
+            LabelProfile.OutgoingType out,
+            String element) {
         call.emit(
                 label,
                 property,
@@ -257,7 +261,8 @@ final class MetaProcedures {
                     sample.labels()
                             .forEach((label, profile) -> {
                                 call.budget().step();
-                                LabelProfile.Outgoing out = profile.outgoing().get(type); if (out != null) {
+                                LabelProfile.OutgoingType out = profile.outgoing().get(type);
+                                if (out != null) {
                                     all.computeIfAbsent(label, _ -> new TreeMap<>())
                                             .put(
                                                     type,

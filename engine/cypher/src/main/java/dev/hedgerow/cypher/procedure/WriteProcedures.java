@@ -69,6 +69,12 @@ final class WriteProcedures {
                                 own.stream()
                                         .filter(each -> !given.contains(each))
                                         .collect(Collectors.toSet())));
+        all.addAll(assignments());
+        return all;
+    }
+
+    private static List<Procedure> assignments() {
+        var all = new ArrayList<Procedure>();
         for (boolean ofNodes : List.of(true, false)) {
             all.add(
                     properties(

@@ -122,7 +122,7 @@ final class FunctionCheck {
 
     private static void checkType(FunctionCall call, Signature signature, StaticType type) {
         List<String> accepted = DECLARATIONS.get(type);
-// openCypher has an ArgumentError at run time for range
+        // openCypher has an ArgumentError at run time for range
         boolean isWrongLiteral =
                 call.arguments().getFirst() instanceof Expression.Literal
                         && !call.name().equals("range")

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.GraphVocabulary;
-import dev.hedgerow.cypher.PreparedQuery.Warning;
+import dev.hedgerow.cypher.PreparedQuery.Notification;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class UsedNames {
     private static final int CANDIDATES_MAX = 1_000;
 
     private final List<Use> uses;
-    private final List<Warning> always;
+    private final List<Notification> always;
 
     /** Names that a graph has had once are not misspelt, so later runs skip the comparison. */
     private volatile boolean wereKnown;
@@ -35,7 +35,7 @@ public final class UsedNames {
      */
     record Use(String name, boolean isProperty, StaticType owner, Position position) {}
 
-    UsedNames(List<Use> uses, List<Warning> always) {
+    UsedNames(List<Use> uses, List<Notification> always) {
         this.uses = List.copyOf(uses);
         this.always = always;
     }
@@ -45,20 +45,20 @@ public final class UsedNames {
         return new UsedNames(
                 uses,
                 List.of(
-                        new Warning(
-                                Warning.Kind.HINT,
+                        new Notification(
+                                Notification.Kind.HINT,
                                 "Hints are not followed: the plan is chosen by cost. EXPLAIN shows it.",
                                 at.line(),
                                 at.column())));
     }
 
     /** A warning for each of the first names that a graph lacks. */
-    public List<Warning> unknownTo(GraphVocabulary vocabulary) {
+    public List<Notification> unknownTo(GraphVocabulary vocabulary) {
         if (wereKnown || uses.isEmpty()) {
             return always;
         }
         var known = new HashMap<List<Object>, Set<String>>();
-        var warnings = new ArrayList<Warning>();
+        var warnings = new ArrayList<Notification>();
         for (Use use : uses) {
             Set<String> names =
                     known.computeIfAbsent(
@@ -100,18 +100,18 @@ public final class UsedNames {
                                 use.name());
     }
 
-    private static Warning warning(Use use, Set<String> known) {
+    private static Notification warning(Use use, Set<String> known) {
         Optional<String> nearest =
                 known.size() > CANDIDATES_MAX
                         ? Optional.empty()
                         : SpellingSuggester.word(use.name(), known);
-        Warning.Kind kind =
+        Notification.Kind kind =
                 use.isProperty()
-                        ? Warning.Kind.PROPERTY
+                        ? Notification.Kind.PROPERTY
                         : use.owner() == StaticType.RELATIONSHIP
-                                ? Warning.Kind.RELATIONSHIP_TYPE
-                                : Warning.Kind.LABEL;
-        return new Warning(
+                                ? Notification.Kind.RELATIONSHIP_TYPE
+                                : Notification.Kind.LABEL;
+        return new Notification(
                 kind,
                 absence(use) + nearest.map(each -> "; did you mean `" + each + "`?").orElse("."),
                 use.position().line(),

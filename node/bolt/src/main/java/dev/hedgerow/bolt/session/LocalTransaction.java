@@ -326,7 +326,7 @@ final class LocalTransaction implements OpenTransaction {
                         stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
             }
         }
-        List<PreparedQuery.Warning> warnings =
+        List<PreparedQuery.Notification> warnings =
                 start.hidesWarnings() ? List.of() : stream.warnings();
         if (!warnings.isEmpty()) {
             metadata.put(

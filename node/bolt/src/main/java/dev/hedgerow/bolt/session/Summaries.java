@@ -58,7 +58,7 @@ final class Summaries {
         return statistics;
     }
 
-    static Map<String, Object> notification(PreparedQuery.Warning warning, String cypher) {
+    static Map<String, Object> notification(PreparedQuery.Notification warning, String cypher) {
         String name =
                 switch (warning.kind()) {
                     case LABEL -> "UnknownLabelWarning";
@@ -66,7 +66,7 @@ final class Summaries {
                     case PROPERTY -> "UnknownPropertyKeyWarning";
                     case HINT -> "HintNotFollowedWarning";
                 };
-        boolean isHint = warning.kind() == PreparedQuery.Warning.Kind.HINT;
+        boolean isHint = warning.kind() == PreparedQuery.Notification.Kind.HINT;
         int offset = 0;
         for (int line = 1; line < warning.line(); line++) {
             offset = cypher.indexOf('\n', offset) + 1;

@@ -93,7 +93,10 @@ public final class CsvFiles implements Cypher.CsvSource {
                         List.of(
                                 Path.of(uri.getPath()),
                                 folder.resolve(uri.getPath().replaceFirst("^/+", "")))) {
-                    Path real = Files.isRegularFile(path) ? path.toRealPath() : null; if (real != null && Files.isDirectory(folder) && real.startsWith(folder.toRealPath())) {
+                    Path real = Files.isRegularFile(path) ? path.toRealPath() : null;
+                    if (real != null
+                            && Files.isDirectory(folder)
+                            && real.startsWith(folder.toRealPath())) {
                         return Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS);
                     }
                 }

@@ -146,7 +146,7 @@ public final class QueryViews {
                 warnings(stream.warnings()));
     }
 
-    private static Optional<List<String>> warnings(List<PreparedQuery.Warning> warnings) {
+    private static Optional<List<String>> warnings(List<PreparedQuery.Notification> warnings) {
         return warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

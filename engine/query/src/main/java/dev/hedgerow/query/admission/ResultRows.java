@@ -1,14 +1,15 @@
-package dev.hedgerow.query;
+package dev.hedgerow.query.admission;
 
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.QueryRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps rows up to the limits of a result. */
-final class ResultRows implements RowSink {
+public final class ResultRows implements RowSink {
     private final QueryRequest.Limits limits;
     private final boolean all;
     private final ResourceAccount account;
@@ -20,7 +21,7 @@ final class ResultRows implements RowSink {
      * @param all whether the query has to go on after the last row that is kept, because it changes
      *     the graph
      */
-    ResultRows(QueryRequest.Limits limits, boolean all, ResourceAccount account) {
+    public ResultRows(QueryRequest.Limits limits, boolean all, ResourceAccount account) {
         this.account = account;
         this.limits = limits;
         this.all = all;
@@ -42,16 +43,16 @@ final class ResultRows implements RowSink {
         return true;
     }
 
-    List<List<@Nullable Object>> rows() {
+    public List<List<@Nullable Object>> rows() {
         return rows;
     }
 
     /** The memory of the kept rows. */
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
-    boolean isTruncated() {
+    public boolean isTruncated() {
         return truncated;
     }
 }
