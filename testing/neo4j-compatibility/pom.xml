@@ -10,9 +10,28 @@
   </parent>
   <artifactId>neo4j-compatibility</artifactId>
   <!-- Neo4j's drivers and frameworks against the packaged node: tests only. Those of DynamoDB need another Netty. -->
+  <properties>
+    <dep.spring>7.1.1</dep.spring>
+  </properties>
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.springframework.data</groupId><artifactId>spring-data-neo4j</artifactId><version>8.2.1</version></dependency>
+      <dependency>
+        <groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${dep.spring}</version>
+        <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${dep.spring}</version>
+        <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${dep.spring}</version>
+        <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.data</groupId><artifactId>spring-data-commons</artifactId><version>4.2.1</version>
+        <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${dep.slf4j}</version></dependency>
     </dependencies>
@@ -42,6 +61,10 @@
       <scope>test</scope>
       <exclusions><exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.data</groupId><artifactId>spring-data-commons</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -362,7 +362,7 @@ class GraphTransactionTest {
                                         "MATCH (i:Item) WITH i ORDER BY i.k %s SET i.x = 1"
                                                 .formatted(order)));
                 held.add(queries.transactions().locks());
-                holder.close();
+                abandon(holder);
                 assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
             }
         }
@@ -610,5 +610,9 @@ class GraphTransactionTest {
             assertThat(refused(Failure.OVERLOADED, () -> run(second, large)))
                     .hasMessageContaining("of this token");
         }
+    }
+
+    private static void abandon(GraphTransaction transaction) {
+        transaction.close();
     }
 }

@@ -351,7 +351,7 @@ public final class RowUseCases {
                                         limit));
         boolean isKnown =
                 changes.stream()
-                        .map(each -> (Change.OfNode) each.change())
+                        .map(Commit.NodeChange::change)
                         .flatMap(each ->
                                 Stream.concat(each.before().stream(), each.after().stream()))
                         .anyMatch(each -> isOf(node.type(), each));

@@ -81,33 +81,32 @@ public final class GraphConversion {
      * @param isPreview whether it only shows the proposal
      */
     public int run(String name, boolean isPreview) throws IOException {
+        String text;
+        Optional<WriteResult> written = Optional.empty();
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock());
                 var rows = new RowFile()) {
-            String text = propose(bar);
-            Schema typed = Schemas.parse(name + ".pg", text);
-            Optional<WriteResult> written = Optional.empty();
+            text = Schemas.print(Schemas.parse(name + ".pg", propose(bar)));
             if (!isPreview) {
                 write(rows, bar);
                 session.node().graphs().create(name, text);
                 written = Optional.of(rows.fill(session, name, "convert " + commit, bar, () -> {}));
             }
-            bar.close();
-            return session.answer(
-                    new Converted(Schemas.print(typed), notes(), written),
-                    converted -> {
-                        session.print(converted.schema());
-                        converted.notes().forEach(session::print);
-                        session.print(
-                                converted
-                                        .written()
-                                        .map(result ->
-                                                "Created graph %s with %s"
-                                                        .formatted(
-                                                                name,
-                                                                CellFormat.counts(result.counts())))
-                                        .orElse("Nothing was written."));
-                    });
         }
+        return session.answer(
+                new Converted(text, notes(), written),
+                converted -> {
+                    session.print(converted.schema());
+                    converted.notes().forEach(session::print);
+                    session.print(
+                            converted
+                                    .written()
+                                    .map(result ->
+                                            "Created graph %s with %s"
+                                                    .formatted(
+                                                            name,
+                                                            CellFormat.counts(result.counts())))
+                                    .orElse("Nothing was written."));
+                });
     }
 
     private String propose(ProgressBar bar) {
