@@ -32,6 +32,7 @@ from hedgerow import Duration, Edge, Graph, Node, Path
         time(12, 30),
         time(12, 30, tzinfo=timezone(timedelta(hours=2))),
         Duration(14, -3, -4, -500_000_000),
+        hedgerow.Point(4326, (10.5, 60.0)),
         [1, "x", None, date(2026, 1, 31)],
         {"a": {"b": [date(2026, 1, 31)]}},
         {"$date": "no date"},

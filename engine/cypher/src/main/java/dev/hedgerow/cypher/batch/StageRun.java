@@ -163,13 +163,14 @@ final class StageRun {
     }
 
     private void keepFailed(Map<String, @Nullable Object> status) {
-        batch.forEach(row ->
-                keep(row, Collections.<@Nullable Object>nCopies(stage.columns(), null), status));
+        for (List<@Nullable Object> row : batch) {
+            keep(row, Collections.nCopies(stage.columns(), null), status);
+        }
     }
 
     private void keep(
             List<@Nullable Object> numbered,
-            List<@Nullable Object> columns,
+            List<?> columns,
             Map<String, @Nullable Object> status) {
         if (!stage.keepsRows()) {
             return;
