@@ -206,6 +206,10 @@ class GraphTransactionTest {
 
     @Test
     void clientsWithoutRetriesMergeAndIncrementOneNode() throws Exception {
+        mergeAndIncrement();
+    }
+
+    final void mergeAndIncrement() throws Exception {
         concurrently(
                 20,
                 _ -> {
@@ -354,17 +358,17 @@ class GraphTransactionTest {
         auto("UNWIND range(1, 10) AS k CREATE (:Item {k: k, n: 0})");
         var held = new HashSet<Integer>();
         for (String order : List.of("ASC", "DESC")) {
+            Future<String> waiter;
             try (var holder = begin()) {
                 run(holder, "MATCH (i:Item {k: 3}) SET i.n = 1");
-                Future<String> waiter =
+                waiter =
                         blocked(() ->
                                 auto(
                                         "MATCH (i:Item) WITH i ORDER BY i.k %s SET i.x = 1"
                                                 .formatted(order)));
                 held.add(queries.transactions().locks());
-                abandon(holder);
-                assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
             }
+            assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
         }
 
         assertThat(held).hasSize(1);
@@ -612,7 +616,4 @@ class GraphTransactionTest {
         }
     }
 
-    private static void abandon(GraphTransaction transaction) {
-        transaction.close();
-    }
 }

@@ -20,6 +20,6 @@ final class OpenGraphTransactionTest extends GraphTransactionTest {
             auto("MERGE (i:Item {k: 1}) REMOVE i:Item");
         }
 
-        clientsWithoutRetriesMergeAndIncrementOneNode();
+        mergeAndIncrement();
     }
 }

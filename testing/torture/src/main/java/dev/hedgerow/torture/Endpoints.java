@@ -1,9 +1,20 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.packagednode.PackagedNode;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Collectors;
+import org.neo4j.driver.AuthTokens;
+import org.neo4j.driver.Config;
+import org.neo4j.driver.Driver;
+import org.neo4j.driver.GraphDatabase;
+import org.neo4j.driver.net.ServerAddress;
 
 /** Where the nodes of a cluster answer now. Each start of a node has other ports. */
 final class Endpoints implements AutoCloseable {
@@ -42,5 +53,57 @@ final class Endpoints implements AutoCloseable {
     @Override
     public void close() {
         drivers.close();
+    }
+
+    /** Neo4j's driver, once with routing for the whole cluster, and once for each node. */
+    private static final class BoltDrivers implements AutoCloseable {
+        private final String token;
+        private final Map<Integer, URI> addresses = new ConcurrentHashMap<>();
+        private final Map<Integer, Driver> direct = new ConcurrentHashMap<>();
+        private final Driver routed;
+
+        BoltDrivers(String token) {
+            this.token = token;
+            // as a name with several addresses in the DNS; each start of a node has another port
+            routed =
+                    driver(
+                            URI.create("neo4j://cluster"),
+                            Config.builder()
+                                    .withResolver(_ ->
+                                            addresses.values().stream()
+                                                    .map(each ->
+                                                            ServerAddress.of(
+                                                                    each.getHost(), each.getPort()))
+                                                    .collect(Collectors.toSet())));
+        }
+
+        private Driver driver(URI address, Config.ConfigBuilder config) {
+            return GraphDatabase.driver(
+                    address,
+                    AuthTokens.bearer(token),
+                    config.withEventLoopThreads(1)
+                            .withConnectionTimeout(2, TimeUnit.SECONDS)
+                            .withConnectionAcquisitionTimeout(5, TimeUnit.SECONDS)
+                            .build());
+        }
+
+        Driver routed() {
+            return routed;
+        }
+
+        /** The driver for the newest start of a node. */
+        Driver connect(int node, PackagedNode started) {
+            URI address = URI.create(started.bolt().orElseThrow());
+            addresses.put(node, address);
+            Driver driver = driver(address, Config.builder());
+            Optional.ofNullable(direct.put(node, driver)).ifPresent(Driver::close);
+            return driver;
+        }
+
+        @Override
+        public void close() {
+            routed.close();
+            direct.values().forEach(Driver::close);
+        }
     }
 }

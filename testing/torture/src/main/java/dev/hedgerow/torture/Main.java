@@ -1,11 +1,18 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.Leftovers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs {@code [--minutes N] [--seed N] [--faults KILL,BRIDGE]}. The data of a failed run is kept.
@@ -59,5 +66,60 @@ public final class Main {
         }
         DataFolder.delete(folder);
         System.out.println("All clients saw one history; no acknowledged write is lost");
+    }
+
+    /**
+     * The folder of a run. Its name has the id of the process, so that the next run finds what a
+     * killed one left behind.
+     */
+    private static final class DataFolder {
+        private static final String PREFIX = "hedgerow-torture-";
+        private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d+)");
+        private static final Path PARENT = Path.of(System.getProperty("java.io.tmpdir"));
+
+        private DataFolder() {}
+
+        /** Creates the folder, and removes those of runs that were killed, with their nodes. */
+        static Path create() throws IOException {
+            Leftovers.remove();
+            try (Stream<Path> files = Files.list(PARENT)) {
+                for (Path file : files.toList()) {
+                    Matcher matcher = NAME.matcher(String.valueOf(file.getFileName()));
+                    if (matcher.matches()
+                            && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty()) {
+                        killNodes(file);
+                        delete(file);
+                    }
+                }
+            }
+            return Files.createDirectory(PARENT.resolve(PREFIX + ProcessHandle.current().pid()));
+        }
+
+        private static void killNodes(Path folder) {
+            List<ProcessHandle> nodes =
+                    ProcessHandle.allProcesses()
+                            .filter(process ->
+                                    process.info()
+                                            .commandLine()
+                                            .filter(line -> line.contains(folder + "/"))
+                                            .isPresent())
+                            .toList();
+            nodes.forEach(ProcessHandle::destroyForcibly);
+            nodes.forEach(node -> node.onExit().join());
+        }
+
+        static void delete(Path folder) throws IOException {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+
+        /** Keeps the folder of a failed run. Returns its new name. */
+        static Path keep(Path folder, long seed) throws IOException {
+            Path kept = Files.createTempDirectory("hedgerow-failure-%d-".formatted(seed));
+            return Files.move(folder, kept.resolve("data"));
+        }
     }
 }

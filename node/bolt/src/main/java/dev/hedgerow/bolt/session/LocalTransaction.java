@@ -239,8 +239,7 @@ final class LocalTransaction implements OpenTransaction {
 
     private void execute(Result result) {
         try {
-            result.summary =
-                    result.statement.stream().run(rows -> rows.forEach(row -> offer(result, row)));
+            result.summary = result.statement.stream().run(rows -> offerAll(result, rows));
         } catch (Unwanted unwanted) {
             if (!unwanted.isDiscarded) {
                 remove(result);
@@ -258,6 +257,12 @@ final class LocalTransaction implements OpenTransaction {
         }
         if (result.buffer == null) {
             finish(result);
+        }
+    }
+
+    private void offerAll(Result result, List<List<@Nullable Object>> rows) {
+        for (List<@Nullable Object> row : rows) {
+            offer(result, row);
         }
     }
 

@@ -39,10 +39,11 @@ public record Login(String user, String token, boolean hidesWarnings) {
     static boolean hidesWarnings(Options options, boolean otherwise) {
         Optional<String> severity = options.string("notifications_minimum_severity");
         Optional<List<String>> disabled = options.strings("notifications_disabled_categories");
-        return severity.isEmpty() && disabled.isEmpty()
-                ? otherwise
-                : severity.equals(Optional.of("OFF"))
-                        || disabled.orElse(List.of()).contains("UNRECOGNIZED");
+        if (severity.isEmpty() && disabled.isEmpty()) {
+            return otherwise;
+        }
+        return severity.equals(Optional.of("OFF"))
+                || disabled.orElse(List.of()).contains("UNRECOGNIZED");
     }
 
     /** Without the token, so that it is in no message or log. */

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Session implements Runnable {
     private static final System.Logger LOG = System.getLogger(Session.class.getName());
 
-    /** The Java driver refuses a server whose agent begins otherwise. */
-    private static final String AGENT = "Neo4j/5.26.0 (compatible; Hedgerow/%s)";
-
     private static final Set<String> FATAL =
             Set.of(Status.INVALID, Status.INVALID_FORMAT, Status.UNAUTHORIZED);
     private static final long ROUTING_SECONDS = 10;
@@ -227,12 +224,17 @@ public final class Session implements Runnable {
                         ? Map.of()
                         : Map.of(
                                 "server",
-                                AGENT.formatted(context.settings().version()),
+                                agent(),
                                 "connection_id",
                                 "bolt-" + new Ids(context.environment()).body(),
                                 "hints",
                                 Map.of()));
         hello = first;
+    }
+
+    /** The Java driver refuses a server whose agent begins otherwise. */
+    private String agent() {
+        return "Neo4j/5.26.0 (compatible; Hedgerow/%s)".formatted(context.settings().version());
     }
 
     private void logOn(Login user) {

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,8 @@ final class BoltHostileClientsTest {
     private LiveServer server;
     private int port;
 
-    private void start(int connections, Duration timeouts) throws IOException {
+    @BeforeEach
+    void startNode() throws IOException {
         Limits.Bodies bodies = new Limits.Bodies(1 << 20, 1 << 20, 64, 1_000, 16 << 20);
         server =
                 new LiveServer(
@@ -62,6 +64,9 @@ final class BoltHostileClientsTest {
                                 0));
         server.post("/v1/graphs", Map.of("name", "neo4j", "schema", "open"));
         server.post("/v1/graphs/neo4j/query", Map.of("cypher", "CREATE (:A)"));
+    }
+
+    private void openPort(int connections, Duration timeouts) {
         port = server.openBolt(new BoltLimits(connections, 1 << 20, timeouts, timeouts, timeouts));
     }
 
@@ -95,7 +100,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void handshakeChoosesTheNewestCommonVersion() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         for (Map.Entry<Integer, Integer> versions :
                 Map.of(0x080805, 0x0405, 0x0005, 0x0005, 0x010805, 0, 0x020404, 0).entrySet()) {
             try (var client = new BoltSocket(port)) {
@@ -118,7 +123,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void clientThatHasNotLoggedOnGetsLittle() throws IOException {
-        start(10, SHORT);
+        openPort(10, SHORT);
         Map<String, Consumer<BoltSocket>> attempts =
                 Map.of(
                         "Unauthorized", client -> client.send(LOGON, Map.of("scheme", "none")),
@@ -143,7 +148,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void oversizedMessageEndsItsConnection() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         try (BoltSocket client = holder()) {
             client.send(RUN, "RETURN $x", Map.of("x", "x".repeat(2 << 20)), Map.of());
 
@@ -153,7 +158,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void memoryOfDecodedValuesAndOfBufferedRowsCountsAgainstTheToken() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         try (BoltSocket client = client()) {
             client.send(
                     RUN, "RETURN 1", Map.of("x", Collections.nCopies(900_000, Map.of())), Map.of());
@@ -173,7 +178,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void openTransactionsCountAsRequestsOfTheirToken() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         var clients = new ArrayList<BoltSocket>();
         var answers = new ArrayList<String>();
         for (int i = 0; i <= REQUESTS; i++) {
@@ -192,7 +197,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void idleTransactionLosesItsLocksAndItsNextRequestFails() throws IOException {
-        start(10, SHORT);
+        openPort(10, SHORT);
         try (BoltSocket idle = holder();
                 BoltSocket other = client()) {
             other.run(LOCK, -1);
@@ -205,7 +210,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void disconnectFreesLocksAndResetEndsAWait() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         try (BoltSocket impatient = client();
                 BoltSocket patient = client()) {
             try (BoltSocket _ = holder()) {
@@ -222,7 +227,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void clientThatDoesNotReadLosesItsConnectionAndItsLocks() throws IOException {
-        start(10, SHORT);
+        openPort(10, SHORT);
         try (BoltSocket deaf = holder();
                 BoltSocket other = client()) {
             deaf.run(
@@ -238,7 +243,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void requestsBehindAWaitingStatementStayInTheSocket() throws Exception {
-        start(10, LONG);
+        openPort(10, LONG);
         var sent = new AtomicInteger();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 BoltSocket _ = holder();
@@ -259,7 +264,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void fullPortClosesAnonymousConnectionsFirstAndNoTransaction() throws IOException {
-        start(3, LONG);
+        openPort(3, LONG);
         try (BoltSocket holder = holder();
                 BoltSocket idle = client();
                 var anonymous = new BoltSocket(port)) {
@@ -277,7 +282,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void mutatedRequestsCauseNoInternalError() throws IOException {
-        start(100, Duration.ofSeconds(5));
+        openPort(100, Duration.ofSeconds(5));
         var random = new SplittableRandom(Seeds.next());
         var valid = new ArrayList<byte[]>();
         var writer = new PackStreamWriter(valid::add);
@@ -332,7 +337,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void shutdownAnswersTheRequestsThatHaveArrived() throws IOException {
-        start(10, LONG);
+        openPort(10, LONG);
         try (BoltSocket _ = holder();
                 BoltSocket writer = client()) {
             writer.run("MATCH (a:A) SET a.n = 1", -1);

@@ -33,7 +33,7 @@ import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.Bookmark;
 import org.neo4j.driver.Config;
 import org.neo4j.driver.Driver;
-import org.neo4j.driver.NotificationConfig;
+import org.neo4j.driver.NotificationSeverity;
 import org.neo4j.driver.Result;
 import org.neo4j.driver.Session;
 import org.neo4j.driver.SessionConfig;
@@ -54,7 +54,7 @@ final class BoltTest {
     private final BoltDrivers drivers = new BoltDrivers();
     private final String graph = "g" + GRAPHS.incrementAndGet();
     private final String path = "/v1/graphs/" + graph;
-    private final Driver admin = drivers.connect(port, graph, server.token());
+    private Driver admin;
 
     @BeforeAll
     static void start() throws IOException {
@@ -69,6 +69,7 @@ final class BoltTest {
 
     @BeforeEach
     void createGraph() {
+        admin = drivers.connect(port, graph, server.token());
         assertThat(server.post("/v1/graphs", Map.of("name", graph, "schema", "open")).status())
                 .isEqualTo(201);
     }
@@ -157,8 +158,7 @@ final class BoltTest {
                 Session quiet =
                         admin.session(
                                 SessionConfig.builder()
-                                        .withNotificationConfig(
-                                                NotificationConfig.disableAllConfig())
+                                        .withMinimumNotificationSeverity(NotificationSeverity.OFF)
                                         .build())) {
             ResultSummary created =
                     session.run("CREATE (:Person {name: 'Ada'})-[:KNOWS]->()").consume();
@@ -174,7 +174,7 @@ final class BoltTest {
                                     created.counters().propertiesSet()))
                     .containsExactly(2, 1, 1);
             assertThat(created.queryType()).isEqualTo(QueryType.WRITE_ONLY);
-            assertThat(profiled.plan().children())
+            assertThat(profiled.queryProfile().orElseThrow().children())
                     .singleElement()
                     .satisfies(last -> assertThat(last.children()).isNotEmpty());
             assertThat(

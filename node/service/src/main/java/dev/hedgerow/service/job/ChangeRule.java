@@ -96,7 +96,10 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                         this,
                         new Request(graph.id().value(), branch, edit),
                         Origin.of(principal.actor(), principal.tenant()));
-        Operation operation = operations.await(id, WAIT_MAX);
+        return hasChanged(id, operations.await(id, WAIT_MAX));
+    }
+
+    private static boolean hasChanged(OperationId id, Operation operation) {
         if (operation.state() == State.SUCCEEDED) {
             return !Operations.output(operation, ApplySchema.AppliedSchema.class)
                     .orElseThrow()
