@@ -615,5 +615,4 @@ class GraphTransactionTest {
                     .hasMessageContaining("of this token");
         }
     }
-
 }
