@@ -198,7 +198,9 @@ class OpenGraphTest {
                         "main",
                         "CREATE (:A {k: 1})-[:R]->(:C) FOREACH (k IN range(10, 99) | CREATE (:A {k: k}))");
         var writable = new WritableVersion(open.version("main"), environment);
-        var _ = TestEngine.rows(writable.data(), first);
+        // planned as a node does, because the planner's samples would count as reads
+        PreparedQuery query = new Cypher(environment).prepare(first, open.version("main").data());
+        var _ = TestEngine.run(query, writable.data(), Map.of());
         var _ = open.run("main", second);
 
         assertThat(open.commit("main", writable.finish()))
