@@ -44,7 +44,7 @@ with neo4j.GraphDatabase.driver(URI, auth=AUTH) as driver:
     db.install_all_labels()
     assert any(rule["labelsOrTypes"] == ["Town"] for rule in db.list_constraints())
 
-    oslo, again = Town.get_or_create({"code": "OSL"}, {"code": "OSL"})
+    oslo, again = Town.nodes.bulk_get_or_create({"code": "OSL"}, {"code": "OSL"})
     assert oslo.element_id == again.element_id
     try:
         Town(code="OSL").save()
@@ -63,6 +63,6 @@ with neo4j.GraphDatabase.driver(URI, auth=AUTH) as driver:
 
     assert [type(each) for each in Person.nodes.filter(age__gt=30).order_by("age")] == [Person, Guide]
     assert Person.nodes.get(name="Ada").visited.relationship(oslo).when is not None
-    assert len(Person.nodes.has(visited=True)) == 2
+    assert [town.code for person in Person.nodes for town in person.visited] == ["OSL", "OSL"]
 
 print("all as expected")
