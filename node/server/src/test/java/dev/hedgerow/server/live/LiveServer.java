@@ -248,7 +248,11 @@ final class LiveServer implements AutoCloseable {
 
     /** Waits until a gauge has a value. */
     void awaitGauge(String name, int value) {
+        var deadline = environment.clock().deadline(Duration.ofSeconds(30));
         while (gauge(name) != value) {
+            if (deadline.passed(environment.clock())) {
+                throw new AssertionError("%s is %s, not %d".formatted(name, gauge(name), value));
+            }
             environment.clock().sleep(Duration.ofMillis(2));
         }
     }
