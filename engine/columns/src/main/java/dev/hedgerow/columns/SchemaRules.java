@@ -36,8 +36,6 @@ public final class SchemaRules {
                     "DURATION",
                     "POINT");
 
-    private static final String LIST = "LIST<%s NOT NULL>";
-
     private SchemaRules() {}
 
     /**
@@ -116,7 +114,8 @@ public final class SchemaRules {
         for (int i = 0; i < TYPES.size(); i++) {
             List<String> own =
                     List.of(OpenValues.TYPES.get(i), "[" + OpenValues.TYPES.get(i) + "]");
-            List<String> cypher = List.of(TYPES.get(i), LIST.formatted(TYPES.get(i)));
+            List<String> cypher =
+                    List.of(TYPES.get(i), "LIST<%s NOT NULL>".formatted(TYPES.get(i)));
             IntStream.range(0, 2)
                     .forEach(form ->
                             names.put(

@@ -64,6 +64,7 @@ final class ModulesTest {
                                     "schema",
                                     "graph",
                                     "cypher",
+                                    "columns",
                                     "query")),
                     Map.entry(
                             "bolt",

@@ -80,10 +80,7 @@ public final class GraphCommands {
                 });
     }
 
-    @Command(
-            name = "convert",
-            description =
-                    "Create a graph with a schema from an open graph; the history stays with the open one")
+    @Command(name = "convert", description = "Create a graph with a schema from an open graph")
     int convert(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NEW") String name,

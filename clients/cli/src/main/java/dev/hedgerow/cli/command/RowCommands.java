@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -442,28 +443,17 @@ public final class RowCommands {
                             paramLabel = "N",
                             defaultValue = "20")
                     int limit,
-            @Option(
-                            names = "--no-fold",
-                            description =
-                                    "List every commit, also those that repeat the author and message of the one before")
+            @Option(names = "--no-fold", description = "List runs of equal commits one by one")
                     boolean isUnfolded) {
         GraphClient calls = session.node().graph(graphAddress.graph());
-        History.Log log = calls.log(graphAddress.branch(), Optional.of(limit), Optional.empty());
+        String branch = graphAddress.branch();
+        History.Log log = calls.log(branch, Optional.of(limit), Optional.empty());
+        Function<String, History.Log> older =
+                after -> calls.log(branch, Optional.of(CommitTable.PAGE), Optional.of(after));
+        var folding = Optional.of(older).filter(_ -> !isUnfolded);
         return session.answer(
                 log,
-                first ->
-                        session.table(
-                                CommitTable.of(
-                                        first,
-                                        isUnfolded
-                                                ? Optional.empty()
-                                                : Optional.of(after ->
-                                                        calls.log(
-                                                                graphAddress.branch(),
-                                                                Optional.of(CommitTable.PAGE),
-                                                                Optional.of(after))),
-                                        limit),
-                                "There are no commits."));
+                _ -> session.table(CommitTable.of(log, folding, limit), "There are no commits."));
     }
 
     @Command(name = "diff", description = "Count and list the rows that differ between two views")

@@ -89,20 +89,13 @@ public final class ImportCommand {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
         if (files.stream().anyMatch(Neo4jImport::isAddress)) {
-            if (files.size() > 1
-                    || sync
-                    || missing != MissingNodes.CREATE
-                    || repeated != null
-                    || mark != null
-                    || nulls != null) {
-                throw UsageErrors.of(
-                        "A Neo4j database is copied as it is: leave out other files and their options");
-            }
-            if (exists || graphAddress.at().isPresent()) {
-                throw UsageErrors.of(
-                        "A Neo4j database is copied into a new graph: choose a name that is free, without a branch");
-            }
-            return new Neo4jImport(session, files.getFirst()).run(graphAddress.graph());
+            boolean hasOptions =
+                    sync
+                            || missing != MissingNodes.CREATE
+                            || repeated != null
+                            || mark != null
+                            || nulls != null;
+            return copy(graphAddress, files, exists, hasOptions);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
@@ -124,6 +117,20 @@ public final class ImportCommand {
                     ? new GraphUpdate(context).run(folder.path())
                     : new GraphCreation(context).run(folder.path());
         }
+    }
+
+    private int copy(
+            GraphAddress graphAddress, List<String> sources, boolean exists, boolean hasOptions)
+            throws IOException {
+        if (sources.size() > 1 || hasOptions) {
+            throw UsageErrors.of(
+                    "A Neo4j database is copied as it is: leave out other files and their options");
+        }
+        if (exists || graphAddress.at().isPresent()) {
+            throw UsageErrors.of(
+                    "A Neo4j database is copied into a new graph: choose a name that is free, without a branch");
+        }
+        return new Neo4jImport(session, sources.getFirst()).run(graphAddress.graph());
     }
 
     private boolean exists(GraphAddress graphAddress) {

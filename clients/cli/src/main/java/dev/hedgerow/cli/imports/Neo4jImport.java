@@ -27,8 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.AuthToken;
@@ -54,12 +52,6 @@ final class Neo4jImport {
     private static final Pattern ADDRESS = Pattern.compile("(bolt|neo4j)(\\+s|\\+ssc)?://.*");
     private static final Set<String> INDEXES = Set.of("RANGE", "TEXT", "POINT");
     private static final int STRIDE = 1_000;
-
-    /**
-     * The driver reports each of its instances. A logger keeps its level only while it is
-     * referenced.
-     */
-    private static final Logger DRIVER_LOG = Logger.getLogger("org.neo4j");
 
     private final Session session;
     private final URI source;
@@ -138,16 +130,12 @@ final class Neo4jImport {
                 session.variable("NEO4J_PASSWORD")
                         .map(password -> AuthTokens.basic(user, password))
                         .orElseGet(AuthTokens::none);
-        DRIVER_LOG.setLevel(Level.SEVERE);
+
         var options = SessionConfig.builder().withDefaultAccessMode(AccessMode.READ);
         if (source.getPath().length() > 1) {
             options.withDatabase(source.getPath().substring(1));
         }
-        try (Driver driver =
-                        GraphDatabase.driver(
-                                server,
-                                token,
-                                Config.builder().withTelemetryDisabled(true).build());
+        try (Driver driver = GraphDatabase.driver(server, token, quiet());
                 var connection = driver.session(options.build())) {
             connection
                     .run("SHOW CONSTRAINTS YIELD name, type, createStatement")
@@ -181,6 +169,18 @@ final class Neo4jImport {
                             .formatted(server, e.getMessage()),
                     e);
         }
+    }
+
+    /**
+     * The driver would report its start and end. Its other way to prevent that is to configure the
+     * logging of the process.
+     */
+    @SuppressWarnings("deprecation")
+    private static Config quiet() {
+        return Config.builder()
+                .withTelemetryDisabled(true)
+                .withLogging(org.neo4j.driver.Logging.none())
+                .build();
     }
 
     private void add(Record rule, String kind, boolean isSupported) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** The pages of {@code docs}, which the build packs into the jar. Their index lists them. */
 public final class HelpPages {
-    private static final Pattern LINK = Pattern.compile("]\\(([a-z-]+)\\.md\\)");
+    private static final Pattern LINK = Pattern.compile("]\\(([a-z0-9-]+)\\.md\\)");
 
     private HelpPages() {}
 

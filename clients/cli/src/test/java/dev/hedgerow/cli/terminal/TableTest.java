@@ -2,10 +2,17 @@ package dev.hedgerow.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Counts;
+import dev.hedgerow.api.History;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
@@ -38,6 +45,40 @@ class TableTest {
         Table table = Table.of("A").row("a\u001b[2Jb\nc");
 
         assertThat(printed(table, 0)).containsExactly("A", "a\\u001b[2Jb\\nc");
+    }
+
+    @Test
+    void logFoldsARunOfEqualCommitsAndReadsOnToFillItsLines() {
+        var counts = Map.of("Node", new Counts(1, 0, 0));
+        Function<String, History.Commit> commit =
+                message ->
+                        new History.Commit(
+                                "co_1",
+                                "main",
+                                Optional.empty(),
+                                Instant.EPOCH,
+                                "app",
+                                message,
+                                counts,
+                                true);
+        var first =
+                new History.Log(
+                        "g",
+                        "main",
+                        Collections.nCopies(5, commit.apply("MERGE")),
+                        Optional.of("next"));
+        var second =
+                new History.Log(
+                        "g",
+                        "main",
+                        List.of(commit.apply("MERGE"), commit.apply("by hand")),
+                        Optional.empty());
+
+        assertThat(printed(CommitTable.of(first, Optional.of(_ -> second), 5), 0))
+                .hasSize(3)
+                .anyMatch(line -> line.contains("6 commits: 6 Node"))
+                .anyMatch(line -> line.endsWith("by hand"));
+        assertThat(printed(CommitTable.of(first, Optional.empty(), 5), 0)).hasSize(6);
     }
 
     private static List<String> printed(Table table, int width) {

@@ -117,9 +117,12 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
         }
 
         PropertyColumns build(Runnable check) {
-            changes.forEach((name, values) ->
-                    columns.put(
-                            name, Objects.requireNonNull(columns.get(name)).with(values, check)));
+            for (Map.Entry<String, TreeMap<Integer, @Nullable Object>> each : changes.entrySet()) {
+                TreeMap<Integer, @Nullable Object> values = each.getValue();
+                columns.put(
+                        each.getKey(),
+                        Objects.requireNonNull(columns.get(each.getKey())).with(values, check));
+            }
             return new PropertyColumns(
                     columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check));
         }

@@ -6,7 +6,6 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
-import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
@@ -27,9 +26,11 @@ public final class ReferenceEngine {
     private static final int WORK_MAX = 1_000_000_000;
 
     private final Environment environment = Environment.system();
+    private final GraphData source;
     private final ReferenceGraph graph;
 
     public ReferenceEngine(GraphData graph) {
+        this.source = graph;
         this.graph = copy(graph);
     }
 
@@ -72,7 +73,7 @@ public final class ReferenceEngine {
             String text, Map<String, @Nullable Object> parameters) {
         var clock = environment.clock();
         var budget = new Budget(clock, clock.deadline(Duration.ofMinutes(5)), Long.MAX_VALUE);
-        var context = new CallContext(new MemoryGraph(), budget, clock, environment.random());
+        var context = new CallContext(source, budget, clock, environment.random());
         Query query = (Query) CypherParser.parse(text, budget);
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =

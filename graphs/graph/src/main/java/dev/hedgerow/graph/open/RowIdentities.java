@@ -94,7 +94,7 @@ public final class RowIdentities {
                 || (id.isEmpty() && (op == RowOperation.UPDATE || op == RowOperation.DELETE))) {
             return values;
         }
-        var all = new LinkedHashMap<>(values);
+        var all = new LinkedHashMap<String, @Nullable Object>(values);
         all.put(ID, id.orElseGet(new Ids(context.environment()).uuid()::toString));
         if (id.isEmpty()
                 && rows.of(type).check().check(all, "", RowCheck.Mode.WHOLE)

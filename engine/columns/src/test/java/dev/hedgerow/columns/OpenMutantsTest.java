@@ -1,0 +1,53 @@
+package dev.hedgerow.columns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.testsupport.Mutant;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mutation tests: each removes a protection of open graphs, and expects a test to fail. */
+@LongTier
+@Timeout(300)
+final class OpenMutantsTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth # columns.open.OpenWriter # identity.isEmpty() && isMerged # false
+                    equalChildrenOfDifferentParentsStayTwoNodes # cypher.update.Creation # isMerge && relationships.isEmpty() # isMerge
+                    nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt # columns.open.OpenWriter # < 0 && !graph.pending().editor().isRetired(id) # < 0
+                    labelsAreFlagsAndPropertiesMergeByName # graph.merge.value.OpenMerge # !base.contains(label) # true
+                    labelsAreFlagsAndPropertiesMergeByName # graph.merge.ThreeWayMerge # return rowMapper.of(row.ref()).isOpen() # return false
+                    constraintThatBothBranchesCreatedKnowsTheValuesOfBoth # graph.merge.MergeSchemas # !missing.isEmpty() # false
+                    twoIdsWithOneUniqueValueAreADuplicateThatNoPolicyResolves # graph.storage.Violations # !duplicates.test(one, other) # true
+                    """)
+    void mergeTestFailsWithoutItsProtection(
+            String test, String type, String before, String after, @TempDir Path folder)
+            throws Exception {
+        assertThat(new Mutant(type, before, after).run(OpenMergeTest.class, test, folder))
+                .containsInstanceOf(AssertionError.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide # columns.open.OpenTable # return yields ? # return false ?
+                    statementConflictsOnlyWithCommitsThatChangeWhatItRead # graph.write.LabelConflicts # for (List<String> scope : scopes) # for (List<String> scope : Set.<List<String>>of())
+                    """)
+    void testFailsWithoutItsProtection(
+            String test, String type, String before, String after, @TempDir Path folder)
+            throws Exception {
+        assertThat(new Mutant(type, before, after).run(OpenGraphTest.class, test, folder))
+                .containsInstanceOf(AssertionError.class);
+    }
+}
