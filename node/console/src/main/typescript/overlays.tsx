@@ -75,7 +75,9 @@ function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[
         // the node has already matched the text
         text,
         label: (
-            <TypeName hue={hue(schema, node.type)}>{caption(schema, node.type, node.key, node.properties)}</TypeName>
+            <TypeName hue={hue(schema, node.type)}>
+                {caption(schema, node.type, node.key, node.properties, node.caption)}
+            </TypeName>
         ),
         hint: node.type,
         group: "Nodes",

@@ -553,6 +553,8 @@ export interface FoundRow {
     properties: Record<string, Json>;
     /** Of a node of an open graph, whose `type` is the first of them */
     labels?: string[];
+    /** Of a node of an open graph: the node for people */
+    caption?: string;
 }
 
 /** The commit that readers of a branch see, compared with its newest commit. */

@@ -11,6 +11,7 @@ export interface NodeCell {
     properties: Record<string, Json>;
     /** Only in an open graph, where `type` is the first label and `key` the element id. */
     labels?: string[];
+    caption?: string;
 }
 
 export interface EdgeCell {
@@ -68,7 +69,10 @@ export function cell(value: Json | undefined): Cell {
         case "$float":
             return { kind: "number", text: String(content) };
         default:
-            return { kind: "other", text: Array.isArray(content) ? JSON.stringify(content) : String(content) };
+            return {
+                kind: "other",
+                text: Array.isArray(content) ? name.slice(1) + JSON.stringify(content) : String(content),
+            };
     }
 }
 
@@ -138,19 +142,24 @@ export function captionProperty(type: NodeType | undefined): string | undefined 
     return CAPTIONS.find((name) => type?.properties.some((each) => each.name === name && each.type === "String"));
 }
 
-/** The name of a node for people: a property such as `name`, else its key. */
+/**
+ * The name of a node for people: a property such as `name`, else its key.
+ *
+ * @param identity the caption that an open graph gives it, which says more than its key
+ */
 export function caption(
     schema: Schema | undefined,
     type: string,
     key: Json,
     properties?: Record<string, Json>,
+    identity?: string,
 ): string {
     // the nodes of one label need not have the same properties
     const property = schema?.open
-        ? [...CAPTIONS, "id", ...Object.keys(properties ?? {})].find((name) => typeof properties?.[name] === "string")
+        ? CAPTIONS.find((name) => typeof properties?.[name] === "string")
         : captionProperty(schema?.nodes.find((each) => each.name === type));
     const value = property && properties ? properties[property] : undefined;
-    return typeof value === "string" && value !== "" ? value : keyText(key);
+    return typeof value === "string" && value !== "" ? value : (identity ?? keyText(key));
 }
 
 /** Stands where the name of a property is expected. */

@@ -265,7 +265,7 @@ export function Grid({
                                             key={place}
                                             to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}
                                         >
-                                            {caption(schema, node.type, node.key, node.properties)}
+                                            {caption(schema, node.type, node.key, node.properties, node.caption)}
                                         </Link>
                                     ))}
                                     {(row.related?.[column]?.length ?? 0) > RELATED && "…"}

@@ -160,14 +160,16 @@ function actionsFor(
     };
 }
 
-function Pager({ page, total, turn }: { page: number; total: number; turn: (page: number) => void }) {
-    const last = Math.max(0, Math.ceil(total / PAGE) - 1);
+function Pager({ page, total, turn }: { page: number; total: number | undefined; turn: (page: number) => void }) {
+    const last = Math.max(0, Math.ceil((total ?? 0) / PAGE) - 1);
     return (
         <div className="pager">
             <span className="muted" role="status">
-                {total === 0
-                    ? "No row matches"
-                    : `${count(page * PAGE + 1)} to ${count(Math.min(total, (page + 1) * PAGE))} of ${count(total)}`}
+                {total === undefined
+                    ? "Loading…"
+                    : total === 0
+                      ? "No row matches"
+                      : `${count(page * PAGE + 1)} to ${count(Math.min(total, (page + 1) * PAGE))} of ${count(total)}`}
             </span>
             <Button small aria-label="Previous rows" disabled={page === 0} onClick={() => turn(page - 1)}>
                 <ChevronLeft />
@@ -246,9 +248,13 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
                 )}
                 {isMoment(at) && <span className="muted">An earlier state cannot be changed.</span>}
                 {!isMoment(at) && !isReader && readOnly && (
-                    <span className="muted">These rows have no key of their own. A query can change them.</span>
+                    <span className="muted">
+                        {schema.open
+                            ? "A query can change an open graph."
+                            : "These rows have no key of their own. A query can change them."}
+                    </span>
                 )}
-                <Pager page={page} total={found.data?.total ?? 0} turn={setPage} />
+                <Pager page={page} total={found.data?.total} turn={setPage} />
             </footer>
             {!isMoment(at) && edits.length > 0 && (
                 <Changes graph={graph} branch={branch} schema={schema} edits={edits} />

@@ -20,7 +20,11 @@ export function Value({ value, schema, onNode }: ValueOptions): ReactNode {
             return <span className="null">null</span>;
         case "node": {
             const { type, key, properties } = found.node;
-            const name = <TypeName hue={hue(schema, type)}>{caption(schema, type, key, properties)}</TypeName>;
+            const name = (
+                <TypeName hue={hue(schema, type)}>
+                    {caption(schema, type, key, properties, found.node.caption)}
+                </TypeName>
+            );
             return onNode ? (
                 <button type="button" className="node" title={type} onClick={() => onNode(found.node)}>
                     {name}

@@ -39,7 +39,7 @@ export function graphOf(rows: Json[][], schema: Schema | undefined): DrawnGraph 
     const addNode = (node: NodeCell) => {
         const id = cellId(node);
         if (!graph.nodes.has(id) && graph.nodes.size < NODES_MAX) {
-            const text = caption(schema, node.type, node.key, node.properties);
+            const text = caption(schema, node.type, node.key, node.properties, node.caption);
             graph.nodes.set(id, { id, node, caption: text, hue: hue(schema, node.type) });
         }
     };

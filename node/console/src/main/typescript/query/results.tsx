@@ -91,6 +91,11 @@ export function ResultBody(options: BodyOptions) {
                         />
                     </Suspense>
                 )}
+                {result.summary?.warnings?.map((warning) => (
+                    <p key={warning} className="changed" role="status">
+                        {warning}
+                    </p>
+                ))}
                 {result.rows.length === 0 && !result.running ? (
                     <p className="empty">The query has no rows.</p>
                 ) : (
@@ -146,7 +151,7 @@ function Inspector({
                     <X />
                 </button>
             </div>
-            <h2 className="name">{caption(schema, node.type, node.key, node.properties)}</h2>
+            <h2 className="name">{caption(schema, node.type, node.key, node.properties, node.caption)}</h2>
             <Properties node={node} schema={schema} />
             <h3>Relationships</h3>
             <Relationships

@@ -25,7 +25,9 @@ function length(value: Json | undefined, schema: Schema | undefined): number {
     const found = cell(value);
     switch (found.kind) {
         case "node":
-            return caption(schema, found.node.type, found.node.key, found.node.properties).length + 2;
+            return (
+                caption(schema, found.node.type, found.node.key, found.node.properties, found.node.caption).length + 2
+            );
         case "edge":
             return found.edge.type.length + 2;
         case "path":

@@ -39,11 +39,28 @@ function correction(schema: Schema, change: Change, property: string, value: Jso
     return { op: "merge", type: change.type!, data: { ...key, [property]: value } };
 }
 
+/** The functions that make a tagged value of its text. */
+const CONSTRUCTORS: Record<string, string> = {
+    $integer: "CASE WHEN e[$property] IS :: FLOAT NOT NULL THEN toFloat($value) ELSE toInteger($value) END",
+    $float: "toFloat($value)",
+    ...Object.fromEntries(
+        ["date", "time", "localtime", "datetime", "localdatetime"].map((name) => [`$${name}`, `${name}($value)`]),
+    ),
+};
+
 /** The same in an open graph, whose rows cannot change a single property. */
-const assignment = (change: Change, property: string, value: Json) => ({
-    cypher: `MATCH ${change.edge ? "()-[e]->()" : "(e)"} WHERE elementId(e) = $id SET e[$property] = $value`,
-    parameters: { id: change.key ?? null, property, value },
-});
+function assignment(change: Change, property: string, value: Json) {
+    const tag = Object.keys(CONSTRUCTORS).find((each) => typeof value === "object" && value !== null && each in value);
+    return {
+        cypher: `MATCH ${change.edge ? "()-[e]->()" : "(e)"} WHERE elementId(e) = $id SET e[$property] = ${tag ? CONSTRUCTORS[tag] : "$value"}`,
+        parameters: { id: change.key ?? null, property, value: tag ? text(value) : value },
+    };
+}
+
+/** An embedding would fill the page. */
+const LIST_MAX = 100;
+const brief = (value: Json | undefined): string =>
+    Array.isArray(value) && text(value).length > LIST_MAX ? `${text(value).slice(0, LIST_MAX)}…` : text(value);
 
 interface EditOptions {
     graph: string;
@@ -66,7 +83,7 @@ function EditableValue({ graph, branch, schema, change, property, onCommitted }:
                 title={`Change this value on ${branch}`}
                 onClick={() => setTyped(value === null ? "" : text(value))}
             >
-                <code>{text(value)}</code>
+                <code>{brief(value)}</code>
                 <PenLine aria-label="Edit" />
             </button>
         );
@@ -160,7 +177,7 @@ function ChangeRows({
             }}
         >
             <TypeName hue={hue(schema, type)}>
-                {caption(schema, type, change.key ?? null, change.data ?? change.before)}
+                {caption(schema, type, change.key ?? null, change.data ?? change.before, change.entity?.caption)}
             </TypeName>
         </Link>
     );
@@ -204,7 +221,7 @@ function ChangeRows({
             <>
                 <code className="muted ellipsis">{property}</code>
                 <span className="values">
-                    <code className="faint">{text(change.before?.[property])} →</code>{" "}
+                    <code className="faint">{brief(change.before?.[property])} →</code>{" "}
                     {mayWrite &&
                     !isKey(property) &&
                     (!schema.open || (property !== LABELS && isTypable(change.data?.[property]))) ? (
@@ -217,7 +234,7 @@ function ChangeRows({
                             onCommitted={onCommitted}
                         />
                     ) : (
-                        <code>{text(change.data?.[property])}</code>
+                        <code>{brief(change.data?.[property])}</code>
                     )}
                 </span>
             </>,

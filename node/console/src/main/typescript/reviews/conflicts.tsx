@@ -9,7 +9,7 @@ import { newKey, request } from "../base/request";
 import { caption, hue, text } from "../base/values";
 import { isSingleKey } from "../overlays";
 import { type Take, decide } from "./data";
-import { parsed, parsedLike } from "./input";
+import { isTypable, parsed, parsedLike } from "./input";
 import { differing } from "./neighbourhood";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
@@ -227,7 +227,7 @@ function OpenConflict({
                     </span>
                 )}
                 <span className="space" />
-                {conflict.property && (
+                {conflict.property && (!schema?.open || isTypable(conflict.ours.value ?? conflict.theirs.value)) && (
                     <Button small onClick={() => setTake("value")}>
                         <PenLine /> Other value
                     </Button>
@@ -247,7 +247,12 @@ function Duplicate({ item: { conflict }, graph, branches, deciding }: ConflictOp
     const [busy, setBusy] = useState(false);
     const unify = () => {
         setBusy(true);
-        deciding(() => request("POST", `${graphPath(graph)}/merge/unify`, { key: newKey(), body: branches }))
+        deciding(() =>
+            request("POST", `${graphPath(graph)}/merge/unify`, {
+                key: newKey(),
+                body: { from: branches.from, into: branches.into },
+            }),
+        )
             .catch(setError)
             .finally(() => setBusy(false));
     };

@@ -10,12 +10,24 @@ export function parsed(schema: Schema | undefined, type: string, property: strin
     return read(typed, AS_TEXT.test(valueType));
 }
 
-/** The same in an open graph, where the present value has the type. */
-export const parsedLike = (present: Json | undefined, typed: string): Json => read(typed, typeof present === "string");
+/** The tag of a value such as `{"$date": "2026-01-31"}`. */
+const tagOf = (value: Json | undefined): string | undefined =>
+    value && typeof value === "object" && !Array.isArray(value)
+        ? Object.keys(value).find((tag) => typeof value[tag] === "string")
+        : undefined;
 
-/** Whether the text of an open graph's value tells its type. That of a date does not. */
+/** Whether text can give an open graph's value without changing its type. A browser cannot tell `[1.0]` from `[1]`. */
 export const isTypable = (value: Json | undefined): boolean =>
-    Array.isArray(value) ? value.every(isTypable) : value === null || typeof value !== "object";
+    Array.isArray(value)
+        ? value.every((each) => typeof each === "string")
+        : value === null || typeof value !== "object" || tagOf(value) !== undefined;
+
+/** The same in an open graph, where the present value has the type. Numbers are tagged, so that `1.0` stays a float. */
+export function parsedLike(present: Json | undefined, typed: string): Json {
+    const isNumber = typeof present !== "string" && /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(typed);
+    const tag = isNumber ? (/^-?\d+$/.test(typed) ? "$integer" : "$float") : tagOf(present);
+    return tag && typed !== "" ? { [tag]: typed } : read(typed, typeof present === "string");
+}
 
 function read(typed: string, isText: boolean): Json {
     if (typed === "") {

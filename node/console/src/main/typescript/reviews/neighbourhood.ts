@@ -110,7 +110,19 @@ class Collection {
     constructor(private readonly schema: Schema) {}
 
     /** @param state undefined if the node is only known as the end of a relationship */
-    node(type: string, key: Json, values: Record<string, Json> | undefined, state?: State, properties: string[] = []) {
+    node(
+        {
+            type,
+            key,
+            properties: values,
+            caption: identity,
+        }: Pick<NodeCell, "type" | "key"> & {
+            properties?: Record<string, Json> | undefined;
+            caption?: string | undefined;
+        },
+        state?: State,
+        properties: string[] = [],
+    ) {
         const id = nodeId(this.schema.open ? "" : type, key);
         const earlier = this.nodes.get(id);
         if (!earlier && this.nodes.size === NODES_MAX) {
@@ -123,7 +135,7 @@ class Collection {
         };
         if (values) {
             node.type = type;
-            node.caption = caption(this.schema, type, key, values);
+            node.caption = caption(this.schema, type, key, values, identity);
         }
         if (state && !node.known) {
             Object.assign(node, { state, properties, known: true });
@@ -144,19 +156,23 @@ class Collection {
         }
     }
 
-    change({ op, type, edge, key = null, from = null, to = null, before, data }: Change) {
+    change({ op, type, edge, key = null, from = null, to = null, before, data, entity }: Change) {
         const state = states[op];
         if (type !== undefined) {
-            this.node(type, key, data ?? before, state, op === "update" ? differing(before, data) : []);
+            this.node(
+                { type, key, properties: data ?? before, caption: entity?.caption },
+                state,
+                op === "update" ? differing(before, data) : [],
+            );
             return;
         }
         const ends = this.schema.edges.find((each) => each.name === edge);
         if (this.schema.open) {
-            [from, to].forEach((end) => this.node("Node", end, undefined));
+            [from, to].forEach((end) => this.node({ type: "Node", key: end }));
             this.edge({ type: edge!, id: keyText(key), from, to, properties: data ?? before ?? {} }, state);
         } else if (ends) {
-            this.node(ends.from, from, undefined);
-            this.node(ends.to, to, undefined);
+            this.node({ type: ends.from, key: from });
+            this.node({ type: ends.to, key: to });
             this.edge(
                 { type: ends.relationshipType, edge: ends.name, from, to, properties: data ?? before ?? {} },
                 state,
@@ -169,7 +185,7 @@ class Collection {
         row.map(marked).forEach((value, column) => {
             const found = cell(value);
             if (found.kind === "node") {
-                this.node(found.node.type, found.node.key, found.node.properties);
+                this.node(found.node);
             } else if (found.kind === "edge") {
                 const old = before && cell(marked(before[column]!));
                 const same = old?.kind === "edge" && differing(old.edge.properties, found.edge.properties).length === 0;
@@ -231,7 +247,7 @@ export async function neighbourhood(
             const old = before && nodeOf(before);
             if (node) {
                 const properties = old ? differing(old.properties, node.properties) : [];
-                found.node(node.type, node.key, node.properties, state, properties);
+                found.node(node, state, properties);
             }
         };
         rows?.added.forEach((row) => add(row, "added"));

@@ -55,7 +55,13 @@ function Others({
                                     to={{ view: "node", graph, type: found.node.type, key: keyText(found.node.key) }}
                                 >
                                     <TypeName hue={hue(schema, found.node.type)}>
-                                        {caption(schema, found.node.type, found.node.key, found.node.properties)}
+                                        {caption(
+                                            schema,
+                                            found.node.type,
+                                            found.node.key,
+                                            found.node.properties,
+                                            found.node.caption,
+                                        )}
                                     </TypeName>
                                     <span className="muted mono">
                                         {relationship.kind === "edge" &&
@@ -124,7 +130,10 @@ export function NodeView({ place }: { place: NodePlace }) {
     const { graph, type, key, at = "main" } = place;
     const schema = useSchema(graph, at).data;
     const found = useNode(place.graph, place.type, place.key, place.at ?? "main");
-    const title = found.data && schema ? caption(schema, type, found.data.node.key, found.data.node.properties) : key;
+    const title =
+        found.data && schema
+            ? caption(schema, type, found.data.node.key, found.data.node.properties, found.data.node.caption)
+            : key;
     return (
         <Page
             title={title}

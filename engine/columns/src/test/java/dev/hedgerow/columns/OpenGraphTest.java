@@ -208,6 +208,12 @@ class OpenGraphTest {
                         conflicts ? WriteOutcome.Conflict.class : WriteOutcome.Committed.class);
     }
 
+    @Test
+    void scanOfALabelConflictsWithANewNodeOfIt() {
+        statementConflictsOnlyWithCommitsThatChangeWhatItRead(
+                "MATCH (n:D) WITH count(n) AS c CREATE (:B {c: c})", "CREATE (:D)", true);
+    }
+
     /**
      * More names than have columns, more types than have adjacency lists, and labels that get
      * clusters.

@@ -3,6 +3,10 @@ package dev.hedgerow.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -206,6 +211,72 @@ class OpenMergeTest {
         open.migrate("dev", UNIQUE);
 
         assertThat(conflicts(open)).extracting(MergeConflict::kind).containsExactly(Kind.DUPLICATE);
+    }
+
+    @Test
+    void relationshipsWithOneUniqueValueBetweenOtherNodesHaveOtherIds() {
+        String link = "MATCH (a:A), (b:%s) CREATE (a)-[:R {k: 1}]->(b)";
+        var open =
+                forked(
+                        "edge R { k: Any? @unique }",
+                        "CREATE (:A), (:B), (:C)",
+                        link.formatted("B"),
+                        link.formatted("C") + "; MATCH ()-[r]->() SET r.k = 2");
+
+        assertThat(merged(open, MERGE, "MATCH ()-[r]->() RETURN count(DISTINCT elementId(r))"))
+                .isEqualTo("[[2]]");
+    }
+
+    /**
+     * A node whose id is derived from {@code k: 'a'}, and that a cherry-pick has given {@code k:
+     * 'c'}.
+     */
+    private OpenStore picked() {
+        var open =
+                forked(
+                        "node P { k: Any? @unique }",
+                        "CREATE (:P {k: 'a', keep: 1})",
+                        "",
+                        "MATCH (n) SET n.k = 'b'; MATCH (n) SET n.k = 'c'");
+        var pick =
+                MergeRequest.of(open.graph().head("dev").toString(), "main", "ann")
+                        .source(MergeRequest.Source.CHERRY_PICK);
+        assertThat(merged(open, pick.otherwise(new Resolution.Theirs()), "MATCH (n) RETURN n.k"))
+                .isEqualTo("[[c]]");
+        return open;
+    }
+
+    @Test
+    void idOfANodeThatACherryPickHasChangedIsNotDerivedAgain() {
+        var open = picked();
+        var id = open.run("main", "MATCH (n) RETURN elementId(n)");
+
+        run(open, "main", "MATCH (n) DELETE n; MERGE (:P {k: 'a'})");
+
+        assertThat(open.run("main", "MATCH (n) RETURN elementId(n)")).isNotEqualTo(id);
+    }
+
+    @Test
+    void rowWithoutAnIdDoesNotReplaceANodeThatACherryPickHasChanged() {
+        var open = picked();
+        var row =
+                new Row.NodeRow(
+                        new SourceLocation("ops", 1),
+                        RowOperation.DEFAULT,
+                        "Node",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of("labels", List.of("P"), "properties", Map.of("k", "a")));
+
+        var _ =
+                open.graph()
+                        .load(
+                                LoadRequest.of(
+                                        "main", List.of(RowSource.of("ops", List.of(row))), "ann"))
+                        .orThrow();
+
+        assertThat(open.run("main", "MATCH (n) RETURN n.k, n.keep ORDER BY n.k"))
+                .hasToString("[[a, null], [c, 1]]");
     }
 
     private static String statement(Random random) {

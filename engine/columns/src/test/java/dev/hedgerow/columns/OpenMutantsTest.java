@@ -16,17 +16,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OpenMutantsTest {
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '|',
             quoteCharacter = '`',
             textBlock =
                     """
-                    branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth # columns.open.OpenWriter # identity.isEmpty() && isMerged # false
-                    equalChildrenOfDifferentParentsStayTwoNodes # cypher.update.Creation # isMerge && relationships.isEmpty() # isMerge
-                    nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt # columns.open.OpenWriter # < 0 && !graph.pending().editor().isRetired(id) # < 0
-                    labelsAreFlagsAndPropertiesMergeByName # graph.merge.value.OpenMerge # !base.contains(label) # true
-                    labelsAreFlagsAndPropertiesMergeByName # graph.merge.ThreeWayMerge # return rowMapper.of(row.ref()).isOpen() # return false
-                    constraintThatBothBranchesCreatedKnowsTheValuesOfBoth # graph.merge.MergeSchemas # !missing.isEmpty() # false
-                    twoIdsWithOneUniqueValueAreADuplicateThatNoPolicyResolves # graph.storage.Violations # !duplicates.test(one, other) # true
+                    branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth | columns.open.OpenWriter | identity.isEmpty() && isMerged | false
+                    equalChildrenOfDifferentParentsStayTwoNodes | cypher.update.Creation | isMerge && relationships.isEmpty() | isMerge
+                    nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt | columns.open.OpenWriter | < 0 && !graph.pending().editor().isRetired(id) | < 0
+                    labelsAreFlagsAndPropertiesMergeByName | graph.merge.value.OpenMerge | !base.contains(label) | true
+                    labelsAreFlagsAndPropertiesMergeByName | graph.merge.ThreeWayMerge | return rowMapper.of(row.ref()).isOpen() | return false
+                    constraintOfOneBranchFindsTheDuplicatesOfBoth | graph.migration.MergeSchemas | !missing.isEmpty() | false
+                    relationshipsWithOneUniqueValueBetweenOtherNodesHaveOtherIds | columns.open.OpenWriter | return entity.source() < 0 | return true
+                            idOfANodeThatACherryPickHasChangedIsNotDerivedAgain | schema.OpenRow | return !row.identity().isEmpty() | return false
+                            rowWithoutAnIdDoesNotReplaceANodeThatACherryPickHasChanged | graph.open.RowIdentities | !row.losesIdentityTo( | null != (
+                            twoIdsWithOneUniqueValueAreADuplicateThatNoPolicyResolves | graph.storage.Violations | !duplicates.test(one, other) | true
                     """)
     void mergeTestFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)
@@ -37,12 +40,12 @@ final class OpenMutantsTest {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '|',
             quoteCharacter = '`',
             textBlock =
                     """
-                    numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide # columns.open.OpenTable # return yields ? # return false ?
-                    statementConflictsOnlyWithCommitsThatChangeWhatItRead # graph.write.LabelConflicts # for (List<String> scope : scopes) # for (List<String> scope : Set.<List<String>>of())
+                    numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide | columns.open.OpenTable | return yields ? | return false ?
+                    scanOfALabelConflictsWithANewNodeOfIt | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
                     """)
     void testFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)

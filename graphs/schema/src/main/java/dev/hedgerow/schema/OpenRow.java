@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -159,6 +160,16 @@ public record OpenRow(
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        /**
+         * Whether a row's id was derived from other values than it has. Its deletion retires the
+         * id, because a revert or cherry-pick can have changed the values without doing so.
+         */
+        public boolean isLost(OpenRow row, List<UUID> ends) {
+            return !row.identity().isEmpty()
+                    && IntStream.range(0, ATTEMPTS)
+                            .noneMatch(attempt -> of(row, ends, attempt).equals(row.id()));
         }
 
         /**

@@ -35,6 +35,7 @@ public final class FindResult {
      *
      * @param version the commit that wrote it
      * @param labels of a node of an open graph, whose {@code type} is the first of them
+     * @param caption of a node of an open graph: the node for people
      */
     @SchemaName("FoundRow")
     public record Row(
@@ -46,7 +47,8 @@ public final class FindResult {
             Optional<String> id,
             String version,
             Map<String, @Nullable Object> properties,
-            Optional<List<String>> labels) {}
+            Optional<List<String>> labels,
+            Optional<String> caption) {}
 
     /**
      * A search by property values.

@@ -169,6 +169,28 @@ public final class AccessTokens {
     }
 
     /**
+     * For work that commits long after its request was authenticated.
+     *
+     * @throws HedgerowException UNAUTHENTICATED if the caller's token was revoked or has expired
+     *     since
+     */
+    void requireValid(Principal principal) {
+        try (var now = store.snapshot()) {
+            if (find(now, principal.tenant(), principal.account())
+                    .filter(token ->
+                            token.expires()
+                                    .map(environment.clock().instant()::isBefore)
+                                    .orElse(true))
+                    .isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.UNAUTHENTICATED,
+                        "The access token %s was revoked or has expired; ask for another one"
+                                .formatted(principal.account()));
+            }
+        }
+    }
+
+    /**
      * Begins a session with the rights of the caller's token.
      *
      * @throws HedgerowException UNAUTHENTICATED if the token was revoked meanwhile, or is itself a

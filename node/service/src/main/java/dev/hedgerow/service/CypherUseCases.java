@@ -41,6 +41,7 @@ public final class CypherUseCases {
     private final Store store;
 
     private final Commands commands;
+    private final AccessTokens tokens;
     private final Databases databases;
     private final ServiceDependencies serviceDependencies;
 
@@ -48,7 +49,9 @@ public final class CypherUseCases {
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             Databases databases,
-            Commands commands) {
+            Commands commands,
+            AccessTokens tokens) {
+        this.tokens = tokens;
         this.serviceDependencies = serviceDependencies;
         this.databases = databases;
         this.commands = commands;
@@ -86,6 +89,7 @@ public final class CypherUseCases {
                     if (request.readOnly()) {
                         throw Commands.readOnly();
                     }
+                    tokens.requireValid(principal);
                     var _ = authorizer.commit(principal, "write with Cypher", graph, branch);
                     return new WriteAccess.Author(
                             principal.actor(),
@@ -188,7 +192,13 @@ public final class CypherUseCases {
     /** Begins a transaction on a database of the caller. */
     public Transaction begin(Principal principal, Database database, Settings settings) {
         return new SessionTransaction(
-                serviceDependencies, authorizer, commands, database, settings, principal.account());
+                serviceDependencies,
+                authorizer,
+                commands,
+                database,
+                settings,
+                principal.account(),
+                tokens::requireValid);
     }
 
     /** A later commit does not contain one that a restore has dropped. */

@@ -15,6 +15,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,13 @@ public final class RowSearch {
      */
     public static Found search(GraphView view, String graph, FindRequest requested) {
         Schema schema = view.schema();
+        if (schema.isOpen()
+                && !Set.of(OpenRow.NODE, OpenRow.RELATIONSHIP).contains(requested.type())) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The graph %s is open: find its entities by label and property with a Cypher query"
+                            .formatted(graph));
+        }
         var nodes = new ArrayList<Node>();
         var edges = new ArrayList<Edge>();
         // one more than requested shows whether there is a next page

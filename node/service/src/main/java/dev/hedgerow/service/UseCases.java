@@ -83,10 +83,11 @@ public final class UseCases {
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
+        access = new AccessTokens(parts.store(), parts.environment());
         var databases = new Databases(authorizer, graphs, branches);
         cypher =
                 new CypherUseCases(
-                        parts, authorizer, databases, new Commands(databases, changeRule));
+                        parts, authorizer, databases, new Commands(databases, changeRule), access);
         releases = new ReleaseUseCases(parts, authorizer, once, checks);
         operations =
                 new OperationUseCases(
@@ -98,7 +99,7 @@ public final class UseCases {
                         changeRule,
                         applySchemaToGraphs);
         fleet = new FleetUseCases(parts, authorizer, replaceInstance);
-        access = new AccessTokens(parts.store(), parts.environment());
+
         tokens = new TokenUseCases(parts, authorizer, once, access);
         storage =
                 new StorageUseCases(parts, authorizer, once, sizes, deletion, erase, compactGraph);

@@ -139,6 +139,12 @@ final class ConsoleTest {
 
     @Test
     @SystemTier
+    void reviewOfAnOpenGraphWorksInABrowser() throws IOException {
+        assertThat(run("open.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @SystemTier
     void reviewWorksInABrowser() throws IOException {
         assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTier
 final class CopyTest {
     private static final String VALUES =
-            "{i: 1, f: 1.0, d: date('2024-02-29'), at: datetime('2024-10-27T02:30+01:00[Europe/Oslo]'), utc: datetime('2024-01-01T00:00Z'), p: duration('P1M2DT3S'), where: point({x: 1, y: 2}), none: [], all: ['a']}";
+            "{i: 1, f: 1.0, d: date('2024-02-29'), at: datetime('2024-10-27T02:30+01:00[Europe/Oslo]'), far: date('+99999-12-31'), utc: datetime('2024-01-01T00:00Z'), p: duration('P1M2DT3S'), where: point({x: 1, y: 2}), none: [], all: ['a']}";
     private static final String CONTENT =
             "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN labels(a), properties(a), type(r), properties(r), b.mail ORDER BY a.mail, r.n";
 
@@ -33,7 +33,7 @@ final class CopyTest {
         rows(graph, "CREATE INDEX age FOR (p:Person) ON (p.i)");
         rows(
                 graph,
-                "CREATE (a:Person:Admin %s), (b:Person {mail: 'b', i: 'one'}), (c {mail: 'c'}), (a)-[:KNOWS {n: 1}]->(b), (a)-[:KNOWS {n: 2}]->(b), (c)-[:KNOWS]->(c) SET a.mail = 'a'"
+                "CREATE (a:Person:Admin %s), (b:Person {mail: 'b', i: 'one'}), (c {mail: 'c'}), (a)-[:KNOWS {n: 1}]->(b), (a)-[:KNOWS {n: 2}]->(b), (c)-[:`is in`]->(c) SET a.mail = 'a'"
                         .formatted(VALUES));
     }
 

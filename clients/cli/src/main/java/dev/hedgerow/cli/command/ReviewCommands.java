@@ -12,11 +12,13 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -193,7 +195,7 @@ public final class ReviewCommands {
                             arity = "1..*",
                             paramLabel = "CONFLICT=SIDE",
                             description =
-                                    "ENTITY or ENTITY.PROPERTY, and ours, theirs, base, or none to withdraw a decision")
+                                    "ENTITY, ENTITY.PROPERTY or :LABEL.PROPERTY, and ours, theirs, base, or none to withdraw a decision")
                     List<String> choices) {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Map<String, String> sides = new LinkedHashMap<>();
@@ -206,13 +208,20 @@ public final class ReviewCommands {
             sides.put(choice.substring(0, equals), choice.substring(equals + 1));
         }
         var decisions = new ArrayList<Review.DecideConflict>();
+        var used = new HashSet<String>();
         Optional<String> after = Optional.empty();
         do {
             Review.Conflicts page = graph.reviewConflicts(id, after);
             for (Review.ReviewConflict each : page.conflicts()) {
                 History.Conflict conflict = each.conflict();
-                String side = sides.remove(conflict.id());
+                String name = names(conflict).filter(sides::containsKey).findFirst().orElse("");
+                String side = sides.get(name);
                 if (side != null) {
+                    if (!used.add(name) && !name.startsWith(":")) {
+                        throw UsageErrors.of(
+                                "%s names several conflicts: use their ids, such as %s"
+                                        .formatted(name, conflict.id()));
+                    }
                     decisions.add(
                             new Review.DecideConflict(
                                     conflict.id(),
@@ -222,7 +231,8 @@ public final class ReviewCommands {
                 }
             }
             after = page.next();
-        } while (after.isPresent() && !sides.isEmpty());
+        } while (after.isPresent());
+        sides.keySet().removeAll(used);
         if (!sides.isEmpty()) {
             throw UsageErrors.of(
                     "The review %s has no conflict %s: see 'hedgerow review show'"
@@ -237,6 +247,26 @@ public final class ReviewCommands {
                                                 TextFormat.plural(decisions.size(), "decision"),
                                                 r.graph(),
                                                 r.id())));
+    }
+
+    /**
+     * In an open graph, a conflict is also named by its caption, or with all others of its first
+     * label and property.
+     */
+    private static Stream<String> names(History.Conflict conflict) {
+        String property = conflict.property().isEmpty() ? "" : "." + conflict.property();
+        return Stream.concat(
+                Stream.of(conflict.id()),
+                conflict.caption().stream()
+                        .flatMap(caption ->
+                                property.isEmpty()
+                                        ? Stream.of(caption)
+                                        : Stream.of(
+                                                caption + property,
+                                                ":"
+                                                        + caption.replaceFirst(
+                                                                "(?s) (\\{.*|[0-9a-f-]{36})$", "")
+                                                        + property)));
     }
 
     private static boolean isOpen(Review review) {

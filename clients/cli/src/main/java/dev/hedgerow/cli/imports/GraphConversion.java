@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -87,7 +86,7 @@ public final class GraphConversion {
                 var rows = new RowFile()) {
             text = Schemas.print(Schemas.parse(name + ".pg", propose(bar)));
             if (!isPreview) {
-                write(rows, bar);
+                write(Schemas.parse(name, text), rows, bar);
                 session.node().graphs().create(name, text);
                 written = Optional.of(rows.fill(session, name, "convert " + commit, bar, () -> {}));
             }
@@ -163,7 +162,13 @@ public final class GraphConversion {
                 .toList();
     }
 
-    private void write(RowFile rows, ProgressBar bar) {
+    private void write(Schema typed, RowFile rows, ProgressBar bar) {
+        var names = new HashMap<List<String>, String>();
+        typed.edges()
+                .forEach(type ->
+                        names.put(
+                                List.of(type.from().name(), type.declaredName(), type.to().name()),
+                                type.name()));
         read(
                 bar,
                 node -> {
@@ -174,7 +179,7 @@ public final class GraphConversion {
                 (edge, ids) -> {
                     List<String> pair = pair(edge, ids);
                     rows.edge(
-                            pair.stream().map(Schemas::quoted).collect(Collectors.joining(":")),
+                            Objects.requireNonNull(names.get(pair)),
                             end(ids.getFirst()).key(),
                             end(ids.getLast()).key(),
                             Objects.requireNonNull(edges.get(pair)).data(edge));

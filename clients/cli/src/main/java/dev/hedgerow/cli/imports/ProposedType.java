@@ -7,6 +7,8 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,6 +81,11 @@ final class ProposedType {
                     when !time.getZone().normalized().equals(ZoneOffset.UTC)
                             || time.getNano() % 1_000 != 0 ->
                     "DateTime with a zone or nanoseconds";
+            case Temporal day
+                    when day.isSupported(ChronoField.YEAR)
+                            && (day.get(ChronoField.YEAR) < 1
+                                    || day.get(ChronoField.YEAR) > 9_999) ->
+                    "a date outside the years 1 to 9999";
             case List<?> list ->
                     list.stream()
                             .map(ProposedType::kind)

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats JSON values for table cells. */
 public final class CellFormat {
+    private static final int LIST_CHARACTERS = 100;
+
     private CellFormat() {}
 
     /** Formats a value. Nodes, edges and paths look as in Cypher. */
@@ -36,7 +38,9 @@ public final class CellFormat {
         if (map.size() == 1
                 && map.keySet().iterator().next() instanceof String tag
                 && tag.startsWith("$")) {
-            return text(map.get(tag));
+            return map.get(tag) instanceof List<?> parts
+                    ? tag.substring(1) + text(parts)
+                    : text(map.get(tag));
         }
         if (map.get("labels") instanceof List<?>
                 && map.containsKey("properties")
@@ -91,7 +95,7 @@ public final class CellFormat {
                             : change.data().orElse(Map.of());
             only.forEach((name, value) -> {
                 if (value != null) {
-                    fields.add(name + ": " + text(value));
+                    fields.add(name + ": " + shown(value));
                 }
             });
             return String.join(", ", fields);
@@ -117,7 +121,12 @@ public final class CellFormat {
     }
 
     private static String shown(@Nullable Object value) {
-        return value == null ? "null" : text(value);
+        // an embedding would fill the screen
+        return value == null
+                ? "null"
+                : value instanceof List<?>
+                        ? TextFormat.cut(text(value), LIST_CHARACTERS)
+                        : text(value);
     }
 
     /**

@@ -179,15 +179,13 @@ final class OpenWriter implements GraphWriter {
                         isNode ? schema.nodes().getFirst() : schema.edges().getFirst(),
                         entity.labels(),
                         entity.properties());
-        List<UUID> ends = List.of();
         if (identity.isEmpty() && isMerged) {
             identity = OpenRow.identity(entity.labels(), entity.properties().keySet());
-            ends = isNode ? ends : List.of(id(true, entity.source()), id(true, entity.target()));
         }
         UUID id =
                 identity.isEmpty() || entity.isDeleted()
                         ? null
-                        : free(isNode, entity.identified(null, identity).row(), ends);
+                        : free(isNode, entity.identified(null, identity).row(), ends(entity));
         OpenEntity identified =
                 id == null
                         ? entity.identified(ids.uuid(), List.of())
@@ -197,11 +195,26 @@ final class OpenWriter implements GraphWriter {
         return identified.knownId();
     }
 
+    /**
+     * They are part of a relationship's key, so equal ids with other ends would be two
+     * relationships.
+     */
+    private List<UUID> ends(OpenEntity entity) {
+        return entity.source() < 0
+                ? List.of()
+                : List.of(id(true, entity.source()), id(true, entity.target()));
+    }
+
+    private OpenRow.DerivedIds derived() {
+        if (derived == null) {
+            derived = new OpenRow.DerivedIds(schema);
+        }
+        return derived;
+    }
+
     private @Nullable UUID free(boolean isNode, OpenRow row, List<UUID> ends) {
-        OpenRow.DerivedIds all = derived == null ? new OpenRow.DerivedIds(schema) : derived;
-        derived = all;
         for (int attempt = 0; attempt < OpenRow.DerivedIds.ATTEMPTS; attempt++) {
-            UUID id = all.of(row, ends, attempt);
+            UUID id = derived().of(row, ends, attempt);
             if (table(isNode).find(id) < 0 && !graph.pending().editor().isRetired(id)) {
                 return id;
             }
@@ -213,12 +226,17 @@ final class OpenWriter implements GraphWriter {
         var _ = graph.read(isNode, number);
         OpenEntity before = table(isNode).entity((int) number);
         OpenEntity after = checked(change.apply(before));
-        if (changesIdentity(before, after)
-                && !graph.pending().editor().isRetired(before.knownId())) {
-            graph.pending().editor().setRetired(before.knownId(), true);
-            written.retire(before.knownId());
+        if (changesIdentity(before, after)) {
+            retire(before.knownId());
         }
         put(isNode, number, after);
+    }
+
+    private void retire(UUID id) {
+        if (!graph.pending().editor().isRetired(id)) {
+            graph.pending().editor().setRetired(id, true);
+            written.retire(id);
+        }
     }
 
     private static boolean changesIdentity(OpenEntity before, OpenEntity after) {
@@ -286,7 +304,11 @@ final class OpenWriter implements GraphWriter {
     private void delete(boolean isNode, long number) {
         if (table(isNode).exists((int) number)) {
             graph.log().add(isNode, (int) number);
-            put(isNode, number, table(isNode).entity((int) number).deleted());
+            OpenEntity entity = table(isNode).entity((int) number);
+            if (!entity.identity().isEmpty() && derived().isLost(entity.row(), ends(entity))) {
+                retire(entity.knownId());
+            }
+            put(isNode, number, entity.deleted());
         }
     }
 }

@@ -150,8 +150,9 @@ final class LoadWriter implements AutoCloseable {
         }
         if (found.row().goes()) {
             if (!isNew) {
-                byte[] before = found.before().get().value();
-                puts.derived(found.row(), Change.Kind.DELETED, type.decode(before), null);
+                Map<Integer, Object> before = type.decode(found.before().get().value());
+                puts.derived(found.row(), Change.Kind.DELETED, before, null);
+                retire(found.row(), before, null);
             }
             return Change.Kind.DELETED;
         }
@@ -170,10 +171,7 @@ final class LoadWriter implements AutoCloseable {
                 found.before().map(entry -> type.decode(entry.value())).orElse(null);
         if (!after.equals(before)) {
             puts.derived(row, kind, before, after);
-            type.retired(before, after)
-                    .ifPresent(id ->
-                            retired.add(
-                                    LoadedRow.key(rowMapper.retired(id)), BranchOverlay.TOMBSTONE));
+            retire(row, before, after);
         }
         return kind;
     }
@@ -201,6 +199,19 @@ final class LoadWriter implements AutoCloseable {
                 yield row.whole(type.encode(TypedRow.over(Map.of(), given)));
             }
         };
+    }
+
+    private void retire(
+            LoadedRow row,
+            @Nullable Map<Integer, Object> before,
+            @Nullable Map<Integer, Object> after) {
+        if (before != null && row.type().rows().isOpen()) {
+            rowMapper
+                    .retiredBy(row.ref(), before, after)
+                    .ifPresent(id ->
+                            retired.add(
+                                    LoadedRow.key(rowMapper.retired(id)), BranchOverlay.TOMBSTONE));
+        }
     }
 
     /** Retires the ids of an open graph's entities that have lost their identity. */

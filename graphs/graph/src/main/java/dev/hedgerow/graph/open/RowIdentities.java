@@ -6,12 +6,14 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +37,7 @@ public final class RowIdentities {
     private final String branch;
     private final RowMapper rows;
     private OpenRow.@Nullable DerivedIds derived;
-    private boolean hasRetired;
+    private boolean isEmpty;
 
     public RowIdentities(GraphContext context, String branch, RowMapper rows) {
         this.context = context;
@@ -119,27 +121,43 @@ public final class RowIdentities {
                         unique.isEmpty() ? row.identity().stream().sorted().toList() : unique,
                         row.properties());
         var nodes = new ArrayList<UUID>();
-        for (List<Object> end : unique.isEmpty() ? ends : List.<List<Object>>of()) {
+        for (List<Object> end : ends) {
             if (rows.of(rows.schema().nodes().getFirst()).check().key(end, "")
                     instanceof RowCheck.Key(List<Object> key)) {
                 nodes.add((UUID) key.getFirst());
             }
         }
-        // an id that is not retired is free, or belongs to the entity with this identity
+        if (nodes.size() < ends.size()) {
+            return Optional.empty();
+        }
         return IntStream.range(0, named.identity().isEmpty() ? 0 : OpenRow.DerivedIds.ATTEMPTS)
                 .mapToObj(attempt -> derived().of(named, nodes, attempt))
-                .filter(id ->
-                        !hasRetired
-                                || read(head ->
-                                        head.get(space -> space.row(rows.retired(id))).isEmpty()))
+                .filter(id -> isEmpty || read(head -> isUsable(head, type, id, nodes, named)))
                 .findFirst()
                 .map(id -> new OpenRow(id, named.labels(), named.identity(), named.properties()));
     }
 
+    /** Whether an id is free, or belongs to the entity with this identity. */
+    private boolean isUsable(
+            BranchOverlay head, EntityType type, UUID id, List<UUID> ends, OpenRow row) {
+        Ref ref =
+                ends.isEmpty()
+                        ? new Ref.NodeRef(type.number(), Tuple.of(id))
+                        : new Ref.EdgeRef(
+                                type.number(),
+                                Tuple.of(ends.getFirst()),
+                                Tuple.of(ends.getLast()),
+                                Tuple.of(row.type(), id));
+        return head.get(space -> space.row(ref))
+                .map(entry -> !row.losesIdentityTo(OpenRow.of(rows.of(type).decode(entry.value()))))
+                .orElseGet(() -> head.get(space -> space.row(rows.retired(id))).isEmpty());
+    }
+
     private OpenRow.DerivedIds derived() {
         if (derived == null) {
-            hasRetired =
-                    read(head -> head.count(rows.schema().node(OpenRow.RETIRED).orElseThrow()) > 0);
+            isEmpty =
+                    read(head ->
+                            rows.schema().nodes().stream().allMatch(type -> head.count(type) == 0));
             derived = new OpenRow.DerivedIds(rows.schema());
         }
         return derived;

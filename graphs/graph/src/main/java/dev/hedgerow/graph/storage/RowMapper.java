@@ -142,6 +142,26 @@ public final class RowMapper {
         return new NodeRef(schema.node(OpenRow.RETIRED).orElseThrow().number(), Tuple.of(id));
     }
 
+    /** The id that a change of a row retires, if any; see {@link OpenRow}. */
+    public Optional<UUID> retiredBy(
+            Ref ref, @Nullable Map<Integer, Object> before, @Nullable Map<Integer, Object> after) {
+        if (before == null || !before.containsKey(OpenRow.IDENTITY) || !of(ref).isOpen()) {
+            return Optional.empty();
+        }
+        OpenRow old = OpenRow.of(before);
+        List<UUID> ends =
+                ref instanceof EdgeRef edge
+                        ? Stream.of(edge.from(), edge.to())
+                                .map(end -> (UUID) Objects.requireNonNull(end.get(0)))
+                                .toList()
+                        : List.of();
+        boolean retires =
+                after == null
+                        ? new OpenRow.DerivedIds(schema).isLost(old, ends)
+                        : old.losesIdentityTo(OpenRow.of(after));
+        return retires ? Optional.of(old.id()) : Optional.empty();
+    }
+
     /** The type of the nodes at one end of the edges. */
     public NodeRef endOf(int edgeType, Tuple end, boolean outgoing) {
         EdgeType type = schema.edge(edgeType);

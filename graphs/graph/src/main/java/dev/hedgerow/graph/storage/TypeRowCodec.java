@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Codecs and checks for the rows of one node or edge type. They are created once for each type. */
@@ -175,16 +174,6 @@ public final class TypeRowCodec {
      */
     public List<Violation> violations(@Nullable Map<Integer, Object> values, String place) {
         return values != null && isOpen() ? OpenRow.of(values).violations(type, place) : List.of();
-    }
-
-    /** The id that a change of a row retires, if any; see {@link OpenRow}. */
-    public Optional<UUID> retired(
-            @Nullable Map<Integer, Object> before, @Nullable Map<Integer, Object> after) {
-        return before != null && after != null && isOpen()
-                ? Optional.of(OpenRow.of(before))
-                        .filter(old -> old.losesIdentityTo(OpenRow.of(after)))
-                        .map(OpenRow::id)
-                : Optional.empty();
     }
 
     /** The values of a row in a unique constraint, for messages. */

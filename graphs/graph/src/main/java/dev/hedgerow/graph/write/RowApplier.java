@@ -70,8 +70,7 @@ public final class RowApplier {
                         ? List.copyOf(changeSet.all())
                         : List.<StagedEntity>of()) {
             rowMapper
-                    .of(entry.ref())
-                    .retired(entry.before(), entry.after())
+                    .retiredBy(entry.ref(), entry.before(), entry.after())
                     .ifPresent(id ->
                             changeSet.set(
                                     reader.take(rowMapper.retired(id), entry.place()),

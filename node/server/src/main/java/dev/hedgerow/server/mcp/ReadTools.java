@@ -132,7 +132,7 @@ final class ReadTools {
         List<Object> shown = AnswerSize.fitting(rows);
         boolean truncated =
                 Boolean.TRUE.equals(result.get("truncated")) || shown.size() < rows.size();
-        var content = fields(result, "graph", "commit");
+        var content = fields(result, "graph", "commit", "warnings");
         content.put(
                 "columns",
                 list(result, "columns").stream()

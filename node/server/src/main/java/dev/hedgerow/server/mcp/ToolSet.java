@@ -117,7 +117,7 @@ final class ToolSet {
             case CYPHER_INVALID ->
                     "Correct the query; describe_schema has the types and properties.";
             case MERGE_CONFLICT ->
-                    "Call merge again with a resolution for each conflict, or with `take`.";
+                    "Call merge again with a resolution for each conflict, or with `take`. A duplicate needs unify_duplicates.";
             case FORBIDDEN -> "Work on a branch that your token can write to, or ask the user.";
             case UNAUTHENTICATED -> "Ask the user for a valid token.";
             case OUTCOME_UNKNOWN ->

@@ -80,6 +80,7 @@ tools:
       commit: {type: string, description: "The commit that was read; pass it as `at` to read the same state again"}
       columns: {type: array, items: {type: string}}
       rows: {type: array, items: {type: array}}
+      warnings: {type: array, optional: true, items: {type: string}}
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
 

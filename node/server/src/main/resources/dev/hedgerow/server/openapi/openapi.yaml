@@ -1970,6 +1970,7 @@ components:
         version: {type: string, description: "The commit that wrote it"}
         properties: {type: object}
         labels: {type: array, items: {type: string}, description: "Of a node of an open graph, whose `type` is the first of them"}
+        caption: {type: string, description: "Of a node of an open graph: the node for people"}
     Freshness:
       description: "The commit that readers of a branch see, compared with its newest commit."
       type: object

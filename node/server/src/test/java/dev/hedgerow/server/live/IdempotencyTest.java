@@ -77,6 +77,7 @@ class IdempotencyTest {
                 towns + "/merge",
                 Map.of("from", "new"),
                 Map.of("from", "old"));
+        duplicates(writes, graph);
         reviews(writes, graph, towns);
         restore(writes, graph, towns);
         history(writes, graph, towns);
@@ -222,6 +223,24 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/queries/{name}",
                 new Write(query, null, towns + "/queries/other", null));
+    }
+
+    private void duplicates(Map<String, Write> writes, String graph) {
+        String open = "/v1/graphs/open";
+        server.post(
+                "/v1/graphs", Map.of("name", "open", "schema", "open node P { k: Any? @unique }"));
+        server.post(open + "/branches", Map.of("name", "dev"));
+        for (String cypher : List.of("CREATE (:P)", "MATCH (p) SET p.k = 1")) {
+            List.of("main", "dev")
+                    .forEach(
+                            at -> server.post(open + "/query", Map.of("at", at, "cypher", cypher)));
+        }
+        put(
+                writes,
+                graph + "/merge/unify",
+                open + "/merge/unify",
+                Map.of("from", "dev"),
+                Map.of("from", "main", "into", "dev"));
     }
 
     /** Merges a branch by its review, and changes the branch "old". Returns the review. */

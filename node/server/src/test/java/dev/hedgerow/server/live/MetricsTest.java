@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.neo4j.driver.AuthTokens;
+import org.neo4j.driver.GraphDatabase;
 
 /** The metrics of a node. */
 @Timeout(300)
@@ -54,6 +57,12 @@ class MetricsTest {
                 .hasSizeGreaterThan(5)
                 .allMatch(settings::contains);
         try (var server = LiveServer.inCluster(folder)) {
+            try (var driver =
+                    GraphDatabase.driver(
+                            "bolt://127.0.0.1:" + server.openBolt(BoltLimits.DEFAULT),
+                            AuthTokens.bearer(server.token()))) {
+                var _ = driver.executableQuery("RETURN 1").execute();
+            }
             var _ = metrics(server, "hedgerow_operations{state=\"failed\"} 0.0");
             String metrics = server.get("/metrics").body();
             assertThat(found(page, "(?m)^\\| `(hedgerow_\\w+)"))

@@ -144,6 +144,48 @@ final class OpenGraphTest {
     }
 
     @Test
+    void nodeThatBothBranchesHaveIsNotUnified() throws IOException {
+        try (var server = started(UNIQUE, "CREATE (:P {mail: 'a', balance: 10})")) {
+            rows(server, "main", "MATCH (p) SET p.mail = 'b'");
+            rows(server, "dev", "CREATE (:P {mail: 'b', balance: 0})");
+
+            assertThat(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")).text("detail"))
+                    .contains("exists on both branches");
+        }
+    }
+
+    @Test
+    void revokedTokenCommitsNoFurtherBatch() throws IOException {
+        try (var server = started();
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            JsonNode token =
+                    ok(server.post("/v1/tokens", Map.of("name", "robin", "right", "write")));
+            String head = server.get(GRAPH).text("commit");
+            var batches =
+                    Map.of(
+                            "cypher",
+                            "UNWIND range(1, 5000) AS i CALL (i) { CREATE (:B) } IN TRANSACTIONS OF 1 ROW");
+            var answer =
+                    CompletableFuture.supplyAsync(
+                            () ->
+                                    server.ask(
+                                            token.get("token").asString(),
+                                            "POST",
+                                            GRAPH + "/query",
+                                            batches),
+                            threads);
+            assertThat(ok(server.get(GRAPH + "/feed?waitMs=30000&after=" + head)).get("commits"))
+                    .isNotEmpty();
+
+            ok(server.delete("/v1/tokens/" + token.get("id").asString()));
+
+            assertThat(answer.join().code()).isEqualTo("unauthenticated");
+            assertThat(rows(server, "main", "MATCH (n) RETURN count(n)").at("/0/0").asInt())
+                    .isLessThan(5_000);
+        }
+    }
+
+    @Test
     void rowsWithoutIdsGetThoseOfMerge() throws IOException {
         try (var server = started(UNIQUE)) {
             rows(server, "dev", "MERGE (:P {mail: 'a'}) MERGE (:Town {name: 'Ulm'})");

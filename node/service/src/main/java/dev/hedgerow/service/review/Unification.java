@@ -21,13 +21,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +54,8 @@ public final class Unification {
 
     private final Set<UUID> targets = new HashSet<>();
 
-    /** The targets that the branch has already. */
-    private final Set<UUID> present = new HashSet<>();
+    /** A duplicate that cannot be unified, for the message. */
+    private Optional<String> refused = Optional.empty();
 
     private final Map<EntityKey, Edge> edges = new LinkedHashMap<>();
     private final List<Row> rows = new ArrayList<>();
@@ -103,7 +101,8 @@ public final class Unification {
      * Finds the rows for the first duplicates of a merge. A node takes part in one of them; its
      * others are found again.
      *
-     * @throws HedgerowException INVALID_REQUEST for a graph with a schema
+     * @throws HedgerowException INVALID_REQUEST for a graph with a schema; MERGE_CONFLICT if only
+     *     duplicates remain whose nodes are not new
      */
     private static Unification of(Graph graph, MergeRequest merge) {
         if (!graph.schema(merge.from()).isOpen()) {
@@ -113,6 +112,7 @@ public final class Unification {
                             .formatted(graph.entry().name()));
         }
         Optional<String> after = Optional.empty();
+        Optional<String> refused = Optional.empty();
         while (true) {
             MergePreview preview =
                     graph.previewMerge(
@@ -121,11 +121,19 @@ public final class Unification {
                                     MergePreview.Page.FIRST.changes(),
                                     MergeConflict.LISTED_MAX,
                                     after));
-            try (GraphView view = graph.view(new ViewAddress.AtCommit(preview.from()))) {
+            try (GraphView view = graph.view(new ViewAddress.AtCommit(preview.from()));
+                    GraphView target = graph.view(new ViewAddress.AtCommit(preview.into()))) {
                 var found = new Unification(view, preview.from());
-                found.move(preview.conflicts());
+                found.move(preview.conflicts(), target);
+                refused = refused.or(() -> found.refused);
                 if (!found.rows.isEmpty()
                         || preview.conflicts().size() < MergeConflict.LISTED_MAX) {
+                    if (found.rows.isEmpty() && refused.isPresent()) {
+                        throw HedgerowException.of(
+                                Failure.MERGE_CONFLICT,
+                                "One node of the duplicate %s exists on both branches, so they are two entities and were not unified: change or delete one of them"
+                                        .formatted(refused.get()));
+                    }
                     return found;
                 }
             }
@@ -133,13 +141,18 @@ public final class Unification {
         }
     }
 
-    private void move(List<MergeConflict> conflicts) {
+    private void move(List<MergeConflict> conflicts, GraphView target) {
         for (MergeConflict each : conflicts) {
             if (each.kind() == MergeConflict.Kind.DUPLICATE
                     && edges.size() < RELATIONSHIPS_MAX
                     && each.ours().value() instanceof Node ours
                     && each.theirs().value() instanceof Node theirs) {
-                move(theirs, OpenRow.of(ours.values()));
+                // its move would look like a change of one side, and win without a conflict
+                if (view.node(ours.entity()).or(() -> target.node(theirs.entity())).isPresent()) {
+                    refused = each.row().map(OpenRow::caption);
+                } else {
+                    move(theirs, OpenRow.of(ours.values()));
+                }
             }
         }
         moveRelationships();
@@ -153,22 +166,7 @@ public final class Unification {
         }
         moved.put(own.id(), target.id());
         targets.add(target.id());
-        Optional<OpenRow> before =
-                view.node(EntityKey.NodeKey.of(OpenRow.NODE, target.id()))
-                        .map(found -> OpenRow.of(found.values()));
-        var labels = new LinkedHashSet<String>();
-        var properties = new HashMap<String, Object>();
-        for (OpenRow each : Stream.concat(before.stream(), Stream.of(own)).toList()) {
-            labels.addAll(each.labels());
-            properties.putAll(each.properties());
-        }
-        before.ifPresent(_ -> present.add(target.id()));
-        var after =
-                new OpenRow(
-                        target.id(),
-                        List.copyOf(labels),
-                        target.identity(),
-                        new OpenValues.ByName(properties));
+        var after = new OpenRow(target.id(), own.labels(), target.identity(), own.properties());
         rows.add(node(RowOperation.DELETE, OpenRow.NODE, Map.of("id", own.id())));
         rows.add(
                 node(
@@ -180,9 +178,6 @@ public final class Unification {
                                         after.values(true),
                                         node.version())
                                 .properties()));
-        if (target.losesIdentityTo(after)) {
-            rows.add(node(RowOperation.UPSERT, OpenRow.RETIRED, Map.of("id", target.id())));
-        }
         view.outgoing(node.entity(), relationships).forEach(edge -> edges.put(edge.entity(), edge));
         view.incoming(node.entity(), relationships).forEach(edge -> edges.put(edge.entity(), edge));
     }
@@ -200,8 +195,7 @@ public final class Unification {
                             .toList();
             var values = new LinkedHashMap<>(edge.properties());
             values.remove("id");
-            if (ends.stream().anyMatch(present::contains)
-                    || !identities.add(List.of(ends, OpenRow.of(edge.values()).identityText()))) {
+            if (!identities.add(List.of(ends, OpenRow.of(edge.values()).identityText()))) {
                 values.remove("identity");
             }
             rows.add(

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,15 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
     private final Commands commands;
     private final Database database;
     private final Settings settings;
+    private final Consumer<Principal> requireValid;
     private final GraphTransaction transaction;
     private final List<Command> deferred = new ArrayList<>();
     private Optional<String> firstWrite = Optional.empty();
 
     /**
      * @param account the token whose memory and CPU it uses
+     * @param requireValid throws for a token that has ended; a statement in batches commits many
+     *     times
      */
     public SessionTransaction(
             ServiceDependencies parts,
@@ -51,7 +55,9 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
             Commands commands,
             Database database,
             Settings settings,
-            String account) {
+            String account,
+            Consumer<Principal> requireValid) {
+        this.requireValid = requireValid;
         this.parts = parts;
         this.authorizer = authorizer;
         this.commands = commands;
@@ -146,6 +152,7 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
         if (settings.isReadOnly()) {
             throw Commands.readOnly();
         }
+        requireValid.accept(principal);
         var _ =
                 authorizer.commit(
                         principal, "write with Cypher", database.graph().id().value(), branch);

@@ -62,7 +62,8 @@ public final class RowViews {
                 Optional.of(String.valueOf(key(node.key()))),
                 node.version().toString(),
                 values(node, safe),
-                open(node).map(OpenRow::labels));
+                open(node).map(OpenRow::labels),
+                open(node).map(OpenRow::caption));
     }
 
     public static FindResult.Row edge(Edge edge, boolean safe) {
@@ -77,6 +78,7 @@ public final class RowViews {
                 Optional.empty(),
                 edge.version().toString(),
                 values(edge, safe),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -175,20 +177,17 @@ public final class RowViews {
     }
 
     static Map<String, @Nullable Object> values(Node node, boolean safe) {
-        return open(node)
-                .map(row -> values(row, safe))
-                .orElseGet(() -> values(node.properties(), safe));
+        return open(node).map(row -> values(row)).orElseGet(() -> values(node.properties(), safe));
     }
 
     static Map<String, @Nullable Object> values(Edge edge, boolean safe) {
-        return open(edge)
-                .map(row -> values(row, safe))
-                .orElseGet(() -> values(edge.properties(), safe));
+        return open(edge).map(row -> values(row)).orElseGet(() -> values(edge.properties(), safe));
     }
 
-    private static Map<String, @Nullable Object> values(OpenRow row, boolean safe) {
+    /** Large integers are always tagged, like all other values that a JSON parser could change. */
+    private static Map<String, @Nullable Object> values(OpenRow row) {
         var view = new LinkedHashMap<String, @Nullable Object>();
-        ((Map<?, ?>) Objects.requireNonNull(Values.toJson(row.properties(), safe)))
+        ((Map<?, ?>) Objects.requireNonNull(Values.toJson(row.properties(), true)))
                 .forEach((name, value) -> view.put(name.toString(), value));
         return view;
     }
