@@ -27,7 +27,11 @@ await step("a review names entities by their captions", async () => {
 });
 
 await step("a duplicate is unified", async () => {
-    await page.locator("#conflicts").getByText("ada@example.com").first().click();
+    await page.getByText("0 of 2 conflicts resolved").waitFor();
+    // random ids decide which conflict is open at first
+    for (const closed of await page.locator(".decided", { hasText: "ada@example.com" }).all()) {
+        await closed.click();
+    }
     await page.getByRole("button", { name: "Unify all duplicates" }).click();
     await page.getByText("0 of 1 conflict resolved").waitFor();
 });

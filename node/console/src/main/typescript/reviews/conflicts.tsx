@@ -105,6 +105,8 @@ interface ConflictOptions {
     schema: Schema | undefined;
     /** Runs the request that stores a decision. */
     deciding: (store: () => Promise<unknown>) => Promise<void>;
+    /** The reviewer has committed to the branch. */
+    onCommitted: () => void;
 }
 
 /** The one conflict that the keys are for. */
@@ -242,18 +244,16 @@ function OpenConflict({
 }
 
 /** Two nodes with the same unique values. No side can be chosen: a commit on the branch makes them one. */
-function Duplicate({ item: { conflict }, graph, branches, deciding }: ConflictOptions & { item: ReviewConflict }) {
+function Duplicate({ item: { conflict }, graph, branches, onCommitted }: ConflictOptions & { item: ReviewConflict }) {
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const unify = () => {
         setBusy(true);
-        deciding(() =>
-            request("POST", `${graphPath(graph)}/merge/unify`, {
-                key: newKey(),
-                body: { from: branches.from, into: branches.into },
-            }),
-        )
-            .catch(setError)
+        request("POST", `${graphPath(graph)}/merge/unify`, {
+            key: newKey(),
+            body: { from: branches.from, into: branches.into },
+        })
+            .then(onCommitted, setError)
             .finally(() => setBusy(false));
     };
     return (
@@ -271,7 +271,9 @@ function Duplicate({ item: { conflict }, graph, branches, deciding }: ConflictOp
                 ))}
             </div>
             <footer>
-                <span className="muted">{conflict.problem}</span>
+                <span className="muted ellipsis" title={conflict.problem}>
+                    Each branch has its own node with the same unique values.
+                </span>
                 <span className="space" />
                 <Button small primary disabled={busy} onClick={unify}>
                     Unify all duplicates

@@ -160,6 +160,7 @@ function OpenReview({
                         branches={review}
                         schema={schema}
                         deciding={deciding}
+                        onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
                         total={conflicts.data.pages[0]!.total}
                         more={more(conflicts, "More conflicts")}

@@ -54,6 +54,7 @@ public record OpenRow(
     public static final int LABELS_MAX = 64;
 
     private static final int CAPTION_MAX = 3;
+    private static final int CAPTION_CHARACTERS = 60;
     private static final List<String> NAMING = List.of("name", "title", "id", "uuid");
 
     public OpenRow {
@@ -248,6 +249,14 @@ public record OpenRow(
     /** The row for people: {@code Entity {name: "Ada"}}. */
     public String caption() {
         Map<String, Object> naming = naming();
+        if (naming.isEmpty()) {
+            properties.entrySet().stream()
+                    .filter(each ->
+                            each.getValue() instanceof String text
+                                    && text.length() <= CAPTION_CHARACTERS)
+                    .findFirst()
+                    .ifPresent(each -> naming.put(each.getKey(), each.getValue()));
+        }
         String label = type();
         return naming.isEmpty()
                 ? label + " " + id

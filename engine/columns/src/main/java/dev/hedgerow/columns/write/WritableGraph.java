@@ -252,7 +252,11 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public String nodeId(long node) {
-        return ElementIds.of((EntityKey.NodeKey) node(node).key());
+        // the locks of a MERGE ask for the ids of its ends, whose values are not needed
+        return pending.node(node) == null
+                ? ElementIds.of(
+                        tables.nodes().get(TablesGraph.place(node)).identity(TablesGraph.row(node)))
+                : ElementIds.of((EntityKey.NodeKey) node(node).key());
     }
 
     @Override

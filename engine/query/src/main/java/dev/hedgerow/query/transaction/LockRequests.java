@@ -62,8 +62,13 @@ final class LockRequests {
     private static long hash(@Nullable Object value) {
         return switch (value) {
             case null -> 0;
-            case String text ->
-                    text.chars().asLongStream().reduce(text.length(), LockRequests::mix);
+            case String text -> {
+                long hash = text.length();
+                for (int i = 0; i < text.length(); i++) {
+                    hash = mix(hash, text.charAt(i));
+                }
+                yield hash;
+            }
             case Long number ->
                     Double.doubleToLongBits(number.doubleValue())
                             + (number - (long) number.doubleValue());
@@ -72,10 +77,13 @@ final class LockRequests {
             case EntityKey.NodeKey node -> mix(hash(node.type()), hash(node.key()));
             case EntityKey.EdgeKey edge ->
                     hash(List.of(edge.type(), edge.from(), edge.to(), edge.key()));
-            case List<?> list ->
-                    list.stream()
-                            .mapToLong(LockRequests::hash)
-                            .reduce(list.size(), LockRequests::mix);
+            case List<?> list -> {
+                long hash = list.size();
+                for (Object each : list) {
+                    hash = mix(hash, hash(each));
+                }
+                yield hash;
+            }
             case Set<?> set -> set.stream().mapToLong(each -> mix(0, hash(each))).sum();
             case Map<?, ?> map ->
                     map.entrySet().stream()
