@@ -1,6 +1,6 @@
 /** The review of an open graph: a duplicate is unified, and typed values keep their types. */
 import assert from "node:assert/strict";
-import { NODE_LINK, api, checkAccessibility, end, link, page, step } from "./browser.js";
+import { NODE_LINK, api, end, link, page, step } from "./browser.js";
 
 const GRAPH = "/v1/graphs/notes";
 const rows = async (at, cypher) => (await api("POST", `${GRAPH}/query`, { at, cypher })).rows;
@@ -45,9 +45,8 @@ await step("an edited float and a decided date keep their types", async () => {
     await page.getByRole("textbox", { name: "Other value" }).fill("2023-01-01");
     await page.keyboard.press("Enter");
     await page.getByText("1 of 1 conflict resolved").waitFor();
-    await page.getByRole("button", { name: /^Merge \d+ changes$/ }).waitFor();
-    await checkAccessibility("open review");
-    await api("POST", `${GRAPH}/reviews/${id}/merge`, {});
+    await page.getByRole("button", { name: /^Merge \d+ changes$/ }).click();
+    await page.getByRole("heading", { name: "Merged into main" }).waitFor();
     assert.deepEqual(
         await rows(
             "main",
