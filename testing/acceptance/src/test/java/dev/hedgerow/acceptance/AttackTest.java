@@ -39,7 +39,9 @@ class AttackTest {
             var _ = towns.mutate("main", rows, Optional.empty());
             for (String attack : attacks(secret, stolen)) {
                 var failure = AcceptanceFixture.failure(() -> towns.query(Query.of(attack)));
-                assertThat(failure.code()).as(attack).isEqualTo("cypher_invalid");
+                // LOAD CSV is valid Cypher, but the operator has allowed no folder
+                String code = attack.startsWith("LOAD CSV") ? "forbidden" : "cypher_invalid";
+                assertThat(failure.code()).as(attack).isEqualTo(code);
                 assertThat(failure.detail()).as(attack).doesNotContain(SECRET);
             }
             assertThat(stolen).doesNotExist();

@@ -178,8 +178,7 @@ public final class BranchCommands {
 
     @Command(
             name = "unify",
-            description =
-                    "Give the duplicates of a merge the ids that the other branch has, in an open graph")
+            description = "Give the duplicates of a merge the ids that the other branch has")
     int unify(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(

@@ -198,15 +198,7 @@ public final class ReviewCommands {
                                     "ENTITY, ENTITY.PROPERTY or :LABEL.PROPERTY, and ours, theirs, base, or none to withdraw a decision")
                     List<String> choices) {
         GraphClient graph = session.node().graph(graphAddress.graph());
-        Map<String, String> sides = new LinkedHashMap<>();
-        for (String choice : choices) {
-            int equals = choice.lastIndexOf('=');
-            if (equals < 1) {
-                throw UsageErrors.of(
-                        "'%s' is not a decision: expected ENTITY.PROPERTY=ours".formatted(choice));
-            }
-            sides.put(choice.substring(0, equals), choice.substring(equals + 1));
-        }
+        Map<String, String> sides = sides(choices);
         var decisions = new ArrayList<Review.DecideConflict>();
         var used = new HashSet<String>();
         Optional<String> after = Optional.empty();
@@ -247,6 +239,19 @@ public final class ReviewCommands {
                                                 TextFormat.plural(decisions.size(), "decision"),
                                                 r.graph(),
                                                 r.id())));
+    }
+
+    private static Map<String, String> sides(List<String> choices) {
+        Map<String, String> sides = new LinkedHashMap<>();
+        for (String choice : choices) {
+            int equals = choice.lastIndexOf('=');
+            if (equals < 1) {
+                throw UsageErrors.of(
+                        "'%s' is not a decision: expected ENTITY.PROPERTY=ours".formatted(choice));
+            }
+            sides.put(choice.substring(0, equals), choice.substring(equals + 1));
+        }
+        return sides;
     }
 
     /**

@@ -89,34 +89,32 @@ public final class ImportCommand {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
         if (files.stream().anyMatch(Neo4jImport::isAddress)) {
-            boolean hasOptions =
-                    sync
-                            || missing != MissingNodes.CREATE
-                            || repeated != null
-                            || mark != null
-                            || nulls != null;
-            return copy(graphAddress, files, exists, hasOptions);
+            boolean hasOptions = sync || missing != MissingNodes.CREATE || repeated != null;
+            return copy(graphAddress, files, exists, hasOptions || mark != null || nulls != null);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            InputFile.Progress progress =
-                    (name, bytes, total) ->
-                            bar.show("reading " + name, bytes, total, TextFormat.bytes(bytes));
-            List<InputFile> inputs =
-                    files.stream()
-                            .map(file -> InputFile.parse(file, words, progress))
-                            .map(file ->
-                                    mark == null
-                                            ? file
-                                            : file.withDecimalMark(
-                                                    mark == DecimalMark.COMMA ? ',' : '.'))
-                            .toList();
+            List<InputFile> inputs = inputs(files, words, mark, bar);
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             var context = new ImportContext(session, graphAddress, inputs, rules, bar);
             return exists
                     ? new GraphUpdate(context).run(folder.path())
                     : new GraphCreation(context).run(folder.path());
         }
+    }
+
+    private static List<InputFile> inputs(
+            List<String> files, List<String> nulls, @Nullable DecimalMark mark, ProgressBar bar) {
+        InputFile.Progress progress =
+                (name, bytes, total) ->
+                        bar.show("reading " + name, bytes, total, TextFormat.bytes(bytes));
+        return files.stream()
+                .map(file -> InputFile.parse(file, nulls, progress))
+                .map(file ->
+                        mark == null
+                                ? file
+                                : file.withDecimalMark(mark == DecimalMark.COMMA ? ',' : '.'))
+                .toList();
     }
 
     private int copy(
