@@ -14,6 +14,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -23,8 +24,11 @@ import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.TransactionOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -37,6 +41,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -209,9 +215,38 @@ class OpenGraphTest {
     }
 
     @Test
-    void scanOfALabelConflictsWithANewNodeOfIt() {
-        statementConflictsOnlyWithCommitsThatChangeWhatItRead(
-                "MATCH (n:D) WITH count(n) AS c CREATE (:B {c: c})", "CREATE (:D)", true);
+    void scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit() {
+        var isFirst = new AtomicBoolean(true);
+        // the log has been searched by then, so only the conflict keys can see the other commit
+        var racing =
+                new ForwardingStore(store) {
+                    @Override
+                    public <T extends @Nullable Object> Outcome<T> transact(
+                            TransactionOptions options, Function<Transaction, T> function) {
+                        return super.transact(
+                                options,
+                                tx -> {
+                                    T value = function.apply(tx);
+                                    if (isFirst.getAndSet(false)) {
+                                        var _ = open.run("main", "CREATE (:D)");
+                                    }
+                                    return value;
+                                });
+                    }
+                };
+        var writable = new WritableVersion(open.version("main"), environment);
+        PreparedQuery query =
+                new Cypher(environment)
+                        .prepare(
+                                "MATCH (n:D) WITH count(n) AS c CREATE (:B {c: c})",
+                                open.version("main").data());
+        var _ = TestEngine.run(query, writable.data(), Map.of());
+        var graph = new Graphs(racing, environment).open(open.graph().id());
+
+        assertThat(
+                        new OpenStore(racing, graph, open.versions(), environment)
+                                .commit("main", writable.finish()))
+                .isInstanceOf(WriteOutcome.Conflict.class);
     }
 
     /**

@@ -45,7 +45,7 @@ final class OpenMutantsTest {
             textBlock =
                     """
                     numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide | columns.open.OpenTable | return yields ? | return false ?
-                    scanOfALabelConflictsWithANewNodeOfIt | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
+                    scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
                     """)
     void testFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)
