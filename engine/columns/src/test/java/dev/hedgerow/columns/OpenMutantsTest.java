@@ -44,6 +44,7 @@ final class OpenMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
+                    cachedPlanFindsALabelAndAPropertyThatWereCreatedLater | columns.open.OpenRelationships | private record Member( | public boolean leadsOnlyTo(GraphData.NodeSet ends, Direction way) { return members.isEmpty(); } private record Member(
                     numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide | columns.open.OpenTable | return yields ? | return false ?
                     scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
                     """)

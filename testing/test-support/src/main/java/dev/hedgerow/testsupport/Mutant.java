@@ -3,7 +3,10 @@ package dev.hedgerow.testsupport;
 import dev.hedgerow.harness.Repository;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -60,7 +63,8 @@ public record Mutant(String type, String before, String after) {
     /**
      * Runs a test method with the changed classes, in a separate class loader.
      *
-     * @param method has no parameters and needs no set-up
+     * @param method has no parameters; the fields with {@code TempDir} and the lifecycle methods of
+     *     its class are served
      * @return its failure; empty if it passes
      */
     public Optional<Throwable> run(Class<?> test, String method, Path folder)
@@ -71,18 +75,60 @@ public record Mutant(String type, String before, String after) {
         for (String part : classPath.split(File.pathSeparator, -1)) {
             urls.add(Path.of(part).toUri().toURL());
         }
+        ClassLoader own = Thread.currentThread().getContextClassLoader();
         try (var loader =
                 new URLClassLoader(
                         urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            Class<?> loaded = loader.loadClass(test.getName());
-            var constructor = loaded.getDeclaredConstructor();
-            var body = loaded.getDeclaredMethod(method);
-            constructor.setAccessible(true);
-            body.setAccessible(true);
-            body.invoke(constructor.newInstance());
+            Thread.currentThread().setContextClassLoader(loader);
+            invoke(
+                    loader.loadClass(test.getName()),
+                    method,
+                    Files.createTempDirectory(folder, "test"));
             return Optional.empty();
         } catch (InvocationTargetException e) {
             return Optional.ofNullable(e.getCause());
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
         }
+    }
+
+    private static void invoke(Class<?> test, String method, Path folder)
+            throws ReflectiveOperationException {
+        var constructor = test.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        Object instance = constructor.newInstance();
+        for (Field field : annotated(test.getDeclaredFields(), "TempDir")) {
+            field.set(instance, folder);
+        }
+        invokeAll(instance, "BeforeAll", "BeforeEach");
+        try {
+            Method body = test.getDeclaredMethod(method);
+            body.setAccessible(true);
+            body.invoke(instance);
+        } finally {
+            invokeAll(instance, "AfterEach", "AfterAll");
+        }
+    }
+
+    private static void invokeAll(Object instance, String... annotations)
+            throws ReflectiveOperationException {
+        for (String annotation : annotations) {
+            for (Method each : annotated(instance.getClass().getDeclaredMethods(), annotation)) {
+                each.invoke(instance);
+            }
+        }
+    }
+
+    /** By name, because the other class loader has its own JUnit. */
+    private static <T extends AccessibleObject> List<T> annotated(T[] members, String name) {
+        List<T> found =
+                Stream.of(members)
+                        .filter(member ->
+                                Stream.of(member.getAnnotations())
+                                        .anyMatch(each ->
+                                                each.annotationType().getSimpleName().equals(name)))
+                        .toList();
+        found.forEach(member -> member.setAccessible(true));
+        return found;
     }
 }

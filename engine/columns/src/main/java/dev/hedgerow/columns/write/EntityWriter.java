@@ -162,7 +162,7 @@ final class EntityWriter implements GraphWriter {
     }
 
     private List<Object> nodeKey(long node) {
-        return ((EntityKey.NodeKey) graph.readable(graph.node(node)).key()).key();
+        return graph.readableKey(node).key();
     }
 
     /** The pairs that begin or end at the type of a node; at least one. */

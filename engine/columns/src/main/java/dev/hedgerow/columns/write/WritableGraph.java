@@ -143,6 +143,15 @@ public final class WritableGraph implements WritableTables {
         return table.rows().exists(row) ? stored : stored.withoutRow();
     }
 
+    /** The key of a node that is not deleted. It decodes no other column. */
+    EntityKey.NodeKey readableKey(long number) {
+        NodeTable table = tables.nodes().get(TablesGraph.place(number));
+        int row = TablesGraph.row(number);
+        return pending.node(number) == null && table.rows().exists(row)
+                ? table.identity(row)
+                : (EntityKey.NodeKey) readable(node(number)).key();
+    }
+
     /** The state of a relationship, also when it has no pending change. */
     PendingEntity relationship(long number) {
         PendingEntity known = pending.relationship(number);

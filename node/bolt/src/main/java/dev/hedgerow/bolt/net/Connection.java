@@ -172,16 +172,9 @@ final class Connection extends ByteToMessageDecoder implements Link {
     }
 
     @Override
-    public void idle(long requests, State next) {
+    public void enter(State next) {
         idleSince = clock.nanos();
         state = next;
-    }
-
-    @Override
-    public void busy() {
-        if (state != State.ANONYMOUS) {
-            state = State.IN_TRANSACTION;
-        }
     }
 
     State state() {

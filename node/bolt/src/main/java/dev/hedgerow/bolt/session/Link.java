@@ -14,10 +14,14 @@ public interface Link {
      *
      * @param requests how many it has received
      */
-    void idle(long requests, State state);
+    default void idle(long requests, State state) {}
 
-    /** The session has taken up a request. */
-    default void busy() {}
+    /**
+     * The state of the session. It is told before the responses that imply it, so that a client
+     * which has them is not evicted for an earlier state. While a session works on a request, it
+     * counts as in a transaction.
+     */
+    default void enter(State state) {}
 
     /** The session has ended. */
     void close();

@@ -62,6 +62,7 @@ final class Wire {
         account.give(bytes);
         bytes = 0;
         if (inbox.isEmpty()) {
+            link.enter(state);
             out.flush();
             link.idle(requests, state);
         }
@@ -69,7 +70,9 @@ final class Wire {
         if (first == null) {
             return null;
         }
-        link.busy();
+        if (state != Link.State.ANONYMOUS) {
+            link.enter(Link.State.IN_TRANSACTION);
+        }
         requests++;
         kind = "unknown";
         begun = clock.nanos();

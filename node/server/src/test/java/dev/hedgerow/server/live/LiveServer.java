@@ -28,6 +28,7 @@ import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,6 +54,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** A node in this process on a free port. The same folder gives the same node again. */
 final class LiveServer implements AutoCloseable {
     static final JsonMapper JSON = new JsonMapper();
+
+    static {
+        // As bin/hedgerow does. With one carrier for each query slot, long queries starve all other
+        // virtual threads: a carrier stays with the queue into which its thread has yielded.
+        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)
+                .setParallelism(Runtime.getRuntime().availableProcessors() + 6);
+    }
 
     static final String TOWNS =
             """
