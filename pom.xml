@@ -24,6 +24,7 @@
     <module>dynamodb</module>
     <module>engine/cypher</module>
     <module>engine/columns</module>
+    <module>engine/embeddings</module>
     <module>engine/query</module>
     <module>node/api</module>
     <module>node/console</module>
@@ -63,6 +64,9 @@
     <dep.jacoco>0.8.16</dep.jacoco>
     <dep.cypher>2026.10.2</dep.cypher>
     <dep.mcp>2.2.0</dep.mcp>
+    <!-- The native library of 1.29 sends telemetry from Linux and macOS; NativeLibrariesTest checks an upgrade. -->
+    <dep.onnxruntime>1.28.0</dep.onnxruntime>
+    <dep.tokenizers>0.40.0</dep.tokenizers>
     <dep.parquet>1.18.2</dep.parquet>
     <dep.snappy>1.1.10.8</dep.snappy>
     <dep.zstd>1.5.7-6</dep.zstd>
@@ -126,6 +130,10 @@
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson3</artifactId><version>${dep.mcp}</version></dependency>
       <!-- The SDK asks for a release candidate. -->
       <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.0</version></dependency>
+      <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${dep.onnxruntime}</version></dependency>
+      <dependency><groupId>ai.djl.huggingface</groupId><artifactId>tokenizers</artifactId><version>${dep.tokenizers}</version>
+        <!-- Only the JNI binding is used. The rest of DJL reports its use to AWS, and downloads native libraries. -->
+        <exclusions><exclusion><groupId>ai.djl</groupId><artifactId>api</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.6.0</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId><version>${project.version}</version></dependency>
@@ -144,6 +152,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>

@@ -41,6 +41,13 @@
                   <zipfileset src="${org.xerial.snappy:snappy-java:jar}"
                               includes="**/Linux/x86_64/* **/Linux/aarch64/* **/Mac/aarch64/*"/>
                 </zip>
+                <zip destfile="${project.build.directory}/native/onnxruntime-${dep.onnxruntime}.jar">
+                  <zipfileset src="${com.microsoft.onnxruntime:onnxruntime:jar}" excludes="**/win-*/** **/*.dSYM/**"/>
+                </zip>
+                <zip destfile="${project.build.directory}/native/tokenizers-${dep.tokenizers}.jar">
+                  <zipfileset src="${ai.djl.huggingface:tokenizers:jar}"
+                              includes="**/jni/TokenizersLibrary.class **/jni/CharSpan.class native/lib/linux-*/** native/lib/osx-*/**"/>
+                </zip>
                 <!-- the TLS of the JDK is used instead of a native one -->
                 <zip destfile="${project.build.directory}/native/ratis-thirdparty-misc-${dep.ratis-thirdparty}.jar">
                   <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/*tcnative*"/>

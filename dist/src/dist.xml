@@ -13,7 +13,7 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
-      <excludes><exclude>dev.hedgerow:*</exclude><exclude>org.jspecify:*</exclude><exclude>org.rocksdb:*</exclude><exclude>com.github.luben:*</exclude><exclude>org.xerial.snappy:*</exclude><exclude>org.apache.ratis:ratis-thirdparty-misc</exclude></excludes>
+      <excludes><exclude>dev.hedgerow:*</exclude><exclude>org.jspecify:*</exclude><exclude>org.rocksdb:*</exclude><exclude>com.microsoft.onnxruntime:*</exclude><exclude>ai.djl.huggingface:*</exclude><exclude>com.github.luben:*</exclude><exclude>org.xerial.snappy:*</exclude><exclude>org.apache.ratis:ratis-thirdparty-misc</exclude></excludes>
     </dependencySet>
   </dependencySets>
   <fileSets>

@@ -15,6 +15,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><scope>test</scope></dependency>

@@ -15,6 +15,7 @@ import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.CsvProcedure;
+import dev.hedgerow.cypher.procedure.EmbedProcedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.semantic.UsedNames;
@@ -26,6 +27,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +53,31 @@ public final class Cypher {
      * @param environment its clock decides about deadlines and the present time
      */
     public Cypher(Environment environment) {
-        this(environment, CsvSource.NONE);
+        this(environment, CsvSource.NONE, Embedder.NONE);
     }
 
-    /** An engine whose queries can use {@code LOAD CSV}. */
-    public Cypher(Environment environment, CsvSource files) {
-        this(environment, Procedures.STANDARD.with(CsvProcedure.of(files)));
+    /** An engine whose queries can use {@code LOAD CSV} and {@code hedgerow.embed}. */
+    public Cypher(Environment environment, CsvSource files, Embedder embedder) {
+        this(
+                environment,
+                Procedures.STANDARD.with(CsvProcedure.of(files)).with(EmbedProcedure.of(embedder)));
+    }
+
+    /** Computes the vectors of search texts. Thread-safe. */
+    @FunctionalInterface
+    public interface Embedder {
+        /** Has no model. */
+        Embedder NONE =
+                (_, _, _) -> {
+                    throw HedgerowException.of(
+                            Failure.INVALID_REQUEST, "There is no embedding model here.");
+                };
+
+        /**
+         * @param model empty for the default one
+         * @param account its checkpoint fails at the query's deadline
+         */
+        float[] embed(String text, Optional<String> model, ResourceAccount account);
     }
 
     /** Where {@code LOAD CSV} reads from. It decides which URLs are allowed. Thread-safe. */

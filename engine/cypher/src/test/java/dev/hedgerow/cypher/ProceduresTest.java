@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ProceduresTest {
     private final MemoryGraph graph = new MemoryGraph();
     private final AtomicInteger openFiles = new AtomicInteger();
-    private final Cypher cypher = new Cypher(Environment.system(), this::open);
+    private final Cypher cypher =
+            new Cypher(Environment.system(), this::open, Cypher.Embedder.NONE);
 
     /** The URL is the content: records with {@code /} between them. */
     private Cypher.CsvSource.Records open(String url, char delimiter, ResourceAccount account) {

@@ -4,6 +4,8 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.embeddings.Model;
+import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -61,6 +63,7 @@ public final class Queries {
      * @param parallel queries that run at the same time
      * @param slow queries that take longer are logged
      * @param csv what {@code LOAD CSV} may read
+     * @param models compute vectors for {@code @embed} and {@code hedgerow.embed}
      */
     public record Settings(
             long bytes,
@@ -68,11 +71,12 @@ public final class Queries {
             long workingBytes,
             int parallel,
             Duration slow,
-            Cypher.CsvSource csv) {
-        /** Settings without {@code LOAD CSV}. */
+            Cypher.CsvSource csv,
+            Models models) {
+        /** Settings without {@code LOAD CSV} and embedding models. */
         public Settings(
                 long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {
-            this(bytes, files, workingBytes, parallel, slow, Cypher.CsvSource.NONE);
+            this(bytes, files, workingBytes, parallel, slow, Cypher.CsvSource.NONE, Models.NONE);
         }
     }
 
@@ -98,9 +102,16 @@ public final class Queries {
         this.scheduler =
                 new WorkScheduler(
                         clock, environment.threads(), settings.parallel(), settings.workingBytes());
+        Cypher.Embedder embedder =
+                (text, model, account) ->
+                        settings.models()
+                                .require(model)
+                                .embed(List.of(text), Model.Purpose.QUERY, account)
+                                .getFirst();
+        var cypher = new Cypher(environment, settings.csv(), embedder);
         this.executor =
                 new QueryExecutor(
-                        versions, releases, running, slow, scheduler, settings.csv(), environment);
+                        versions, releases, running, slow, scheduler, cypher, environment);
         store.versions()
                 .onPurge(ranges ->
                         ranges.stream()

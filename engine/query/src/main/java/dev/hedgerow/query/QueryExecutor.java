@@ -59,12 +59,12 @@ final class QueryExecutor {
             RunningQueries running,
             SlowQueryLog log,
             WorkScheduler scheduler,
-            Cypher.CsvSource files,
+            Cypher cypher,
             Environment environment) {
         this.versions = versions;
         this.releases = releases;
         this.running = running;
-        this.cypher = new Cypher(environment, files);
+        this.cypher = cypher;
         this.plans = new PlanCache(cypher);
         this.clock = environment.clock();
         this.scheduler = scheduler;

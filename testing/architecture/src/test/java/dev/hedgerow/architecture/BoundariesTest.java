@@ -74,6 +74,10 @@ final class BoundariesTest {
             onlyIn("org.antlr..", "dev.hedgerow.cypher.parser..");
 
     @ArchTest
+    static final ArchRule ONNX_RUNTIME_AND_TOKENIZERS_ARE_KNOWN_TO_THE_EMBEDDINGS =
+            onlyIn("ai..", "dev.hedgerow.embeddings..");
+
+    @ArchTest
     static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
             onlyIn("org.eclipse.jetty..", "dev.hedgerow.server..");
 

@@ -40,11 +40,13 @@ final class ModulesTest {
                     Map.entry("imports", Set.of("kernel", "files", "schema")),
                     Map.entry("graph", Set.of("kernel", "disk", "store", "files", "schema")),
                     Map.entry("cypher", Set.of("kernel")),
+                    Map.entry("embeddings", Set.of("kernel")),
                     Map.entry("columns", Set.of("kernel", "files", "schema", "graph", "cypher")),
                     Map.entry(
                             "query",
                             Set.of(
                                     "kernel",
+                                    "embeddings",
                                     "store",
                                     "schema",
                                     "graph",
@@ -81,6 +83,7 @@ final class ModulesTest {
                             "server",
                             Set.of(
                                     "kernel",
+                                    "embeddings",
                                     "store",
                                     "dynamodb",
                                     "files",

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.Cypher;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ public interface Procedures {
                             MetaProcedures.all(),
                             RuleProcedures.all(),
                             WriteProcedures.all(),
-                            List.of(NodeMerge.PROCEDURE),
+                            List.of(NodeMerge.PROCEDURE, EmbedProcedure.of(Cypher.Embedder.NONE)),
                             PathProcedures.all())
                     .flatMap(List::stream)
                     .sorted(Comparator.comparing(Procedure::name))

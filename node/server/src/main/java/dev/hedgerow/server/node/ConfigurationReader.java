@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Reads the configuration: flags override the environment, which overrides the file. Every key is a
@@ -168,12 +170,7 @@ public final class ConfigurationReader {
         String bind = value(NodeOption.BIND).text();
         int port = number(NodeOption.PORT, 0, 65_535);
         int workers = number(NodeOption.WORKERS, 1, 64);
-        var queries =
-                new NodeConfiguration.QuerySettings(
-                        number(NodeOption.QUERY_MEMORY, 1, 90),
-                        Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)),
-                        csvFolders(data),
-                        csvHosts());
+        NodeConfiguration.QuerySettings queries = queries(data);
         Optional<Duration> retention =
                 given(NodeOption.RETENTION_DAYS)
                         .map(_ ->
@@ -212,6 +209,31 @@ public final class ConfigurationReader {
                 quotas,
                 logs,
                 cluster);
+    }
+
+    private NodeConfiguration.QuerySettings queries(Path data) {
+        return new NodeConfiguration.QuerySettings(
+                number(NodeOption.QUERY_MEMORY, 1, 90),
+                Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)),
+                csvFolders(data),
+                csvHosts(),
+                parsed(
+                                NodeOption.EMBEDDING_MODELS,
+                                _ -> ModelSettings.parse(list(NodeOption.EMBEDDING_MODELS)))
+                        .orElse(List.of()),
+                parsed(NodeOption.EMBEDDING_HUB, ModelSettings::baseUrl)
+                        .orElse(URI.create(NodeOption.EMBEDDING_HUB.fallback())));
+    }
+
+    /** Empty if the parser rejects the value, which is then reported. */
+    private <T> Optional<T> parsed(NodeOption nodeOption, Function<String, T> parser) {
+        try {
+            return Optional.of(parser.apply(value(nodeOption).text()));
+        } catch (IllegalArgumentException e) {
+            violations.add(
+                    new Violation(value(nodeOption).place(), String.valueOf(e.getMessage())));
+            return Optional.empty();
+        }
     }
 
     private Optional<Join> join() {
@@ -309,13 +331,7 @@ public final class ConfigurationReader {
 
     private List<String> csvHosts() {
         List<String> hosts = list(NodeOption.CSV_HOSTS);
-        try {
-            var _ = new AllowedHosts(hosts);
-        } catch (IllegalArgumentException e) {
-            violations.add(
-                    new Violation(
-                            value(NodeOption.CSV_HOSTS).place(), String.valueOf(e.getMessage())));
-        }
+        var _ = parsed(NodeOption.CSV_HOSTS, _ -> new AllowedHosts(hosts));
         return hosts;
     }
 

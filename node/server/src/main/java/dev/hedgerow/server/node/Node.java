@@ -4,6 +4,7 @@ import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.dynamodb.Tables;
+import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.fleet.Capacity;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Heartbeat;
@@ -30,6 +31,7 @@ import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
@@ -58,6 +60,7 @@ public final class Node implements AutoCloseable {
     private final Fleet fleet;
     private final OperationsRunner runner;
     private final Tables tables;
+    private final Models models;
     private final Queries queries;
     private final UseCases useCases;
     private final Heartbeat heartbeat;
@@ -83,12 +86,8 @@ public final class Node implements AutoCloseable {
                         Long.toString(identity.incarnation()));
         Volume volume = attach(identity.volume(), joined);
         var operations = new Operations(store, environment);
-        var graphs =
-                new Graphs(
-                        store,
-                        environment,
-                        LoadRequest.Limits.in(configuration.data().resolve("uploads")),
-                        new CypherExpressions(environment));
+        Graphs graphs = graphs(configuration, environment);
+        models = models(configuration, environment);
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
@@ -120,6 +119,22 @@ public final class Node implements AutoCloseable {
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+    }
+
+    private Graphs graphs(NodeConfiguration configuration, Environment environment) {
+        return new Graphs(
+                store,
+                environment,
+                LoadRequest.Limits.in(configuration.data().resolve("uploads")),
+                new CypherExpressions(environment));
+    }
+
+    private static Models models(NodeConfiguration configuration, Environment environment) {
+        return Models.of(
+                configuration.queries().models(),
+                configuration.queries().hub(),
+                configuration.data().resolve("models"),
+                environment);
     }
 
     private OperationsRunner runner(Operations operations, NodeConfiguration configuration) {
@@ -166,7 +181,7 @@ public final class Node implements AutoCloseable {
                 .withStorageBytes(configuration.store().memory());
     }
 
-    private static Queries.Settings settings(NodeConfiguration configuration, Path files) {
+    private Queries.Settings settings(NodeConfiguration configuration, Path files) {
         long heap = Runtime.getRuntime().maxMemory();
         return new Queries.Settings(
                 heap / 100 * configuration.queries().memory(),
@@ -175,7 +190,8 @@ public final class Node implements AutoCloseable {
                 Runtime.getRuntime().availableProcessors(),
                 configuration.queries().slow(),
                 new CsvFiles(
-                        configuration.queries().csvFolders(), configuration.queries().csvHosts()));
+                        configuration.queries().csvFolders(), configuration.queries().csvHosts()),
+                models);
     }
 
     private List<OperationType<?>> operationTypes(Queries queries) {
@@ -282,6 +298,12 @@ public final class Node implements AutoCloseable {
                 .description("How far the wall clock of this machine is ahead of the store's time")
                 .baseUnit("seconds")
                 .register(registry);
+        FunctionCounter.builder("hedgerow.embedding.texts", models, Models::texts)
+                .description("Texts that the embedding models have turned into vectors")
+                .register(registry);
+        FunctionCounter.builder("hedgerow.embedding.failures", models, Models::failures)
+                .description("Calls in which an embedding model has failed")
+                .register(registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, volumeId, environment);
     }
@@ -297,6 +319,7 @@ public final class Node implements AutoCloseable {
         heartbeat.close();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);
+        models.close();
         fleet.close();
         store.close();
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.service.Quotas;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -68,12 +69,20 @@ public record NodeConfiguration(
      * @param slow queries that take longer are logged
      * @param csvFolders in which {@code LOAD CSV} may read
      * @param csvHosts from which it may download
+     * @param models for embeddings; the first is the default
+     * @param hub from which models are downloaded
      */
     public record QuerySettings(
-            int memory, Duration slow, List<Path> csvFolders, List<String> csvHosts) {
+            int memory,
+            Duration slow,
+            List<Path> csvFolders,
+            List<String> csvHosts,
+            List<ModelSettings> models,
+            URI hub) {
         public QuerySettings {
             csvFolders = List.copyOf(csvFolders);
             csvHosts = List.copyOf(csvHosts);
+            models = List.copyOf(models);
         }
     }
 

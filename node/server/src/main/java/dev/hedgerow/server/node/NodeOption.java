@@ -90,6 +90,17 @@ public enum NodeOption {
             "HOST or HOST:PORT, with commas",
             "The hosts from which `LOAD CSV` can download, for every token that can query a graph. A name with a private or loopback "
                     + "address needs that address in the list too."),
+    EMBEDDING_MODELS(
+            "embedding-models",
+            "none",
+            "models, with commas",
+            "The [embedding models](embeddings.md) for `@embed` and searches by meaning, for every token that can query a graph. "
+                    + "Each is `OWNER/NAME` on the hub, a directory, or the URL of an OpenAI-compatible API. The first is the default."),
+    EMBEDDING_HUB(
+            "embedding-hub",
+            "https://huggingface.co",
+            "a URL",
+            "The server from which the node downloads a model at its first use."),
     RETENTION_DAYS(
             "retention-days",
             "7",

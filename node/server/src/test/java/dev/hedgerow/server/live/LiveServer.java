@@ -5,6 +5,7 @@ import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.http.HttpServer;
@@ -138,7 +139,21 @@ final class LiveServer implements AutoCloseable {
      *
      * @param founds whether it is the first node of a cluster
      */
-    private record Mode(ClusterOptions cluster, boolean founds, Optional<TlsOptions> tls) {}
+    private record Mode(
+            ClusterOptions cluster, boolean founds, Optional<TlsOptions> tls, List<String> models) {
+        Mode(ClusterOptions cluster, boolean founds, Optional<TlsOptions> tls) {
+            this(cluster, founds, tls, List.of());
+        }
+    }
+
+    /** A node with embedding models, as in its setting. */
+    static LiveServer withModels(Path folder, String... models) throws IOException {
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(models)));
+    }
 
     LiveServer(Path folder, Limits limits, Quotas quotas) throws IOException {
         this(folder, limits, quotas, ALONE);
@@ -153,7 +168,12 @@ final class LiveServer implements AutoCloseable {
                                 "127.0.0.1", 0, Optional.empty(), mode.tls()),
                         2,
                         new NodeConfiguration.QuerySettings(
-                                30, Duration.ofSeconds(1), List.of(), List.of()),
+                                30,
+                                Duration.ofSeconds(1),
+                                List.of(),
+                                List.of(),
+                                ModelSettings.parse(mode.models()),
+                                URI.create("http://hub.invalid")),
                         new NodeConfiguration.StoreSettings(
                                 Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                         quotas,

@@ -96,6 +96,8 @@ class MetricsTest {
                             "hedgerow_schema_rows_total",
                             "hedgerow_disk_free_bytes",
                             "hedgerow_store_bytes",
+                            "hedgerow_embedding_texts_total",
+                            "hedgerow_embedding_failures_total",
                             "hedgerow_http_requests_running",
                             "jvm_memory_used_bytes",
                             "process_uptime_seconds")) {

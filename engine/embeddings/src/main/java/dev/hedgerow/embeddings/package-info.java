@@ -1,0 +1,18 @@
+/**
+ * Turns texts into vectors, with the models that the operator of a node has configured. It knows
+ * nothing of graphs.
+ *
+ * <p>{@code ModelSettings} describes a model, {@code Models} finds it by name, and {@code Model}
+ * bounds the input and validates the output of its provider. A provider is either an HTTP endpoint
+ * with the embeddings API of OpenAI ({@code EndpointProvider}), or a sentence encoder (Reimers and
+ * Gurevych, "Sentence-BERT", EMNLP 2019) that runs in this process on ONNX Runtime ({@code
+ * LocalProvider}, {@code OnnxEncoder}). Its files are in a directory, or {@code ModelHub} downloads
+ * them.
+ *
+ * <p>Nothing is loaded and no connection is opened before the first use of a model. The only
+ * connections are those to the configured endpoints and to the model hub.
+ */
+@NullMarked
+package dev.hedgerow.embeddings;
+
+import org.jspecify.annotations.NullMarked;
