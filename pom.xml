@@ -15,6 +15,7 @@
     <module>storage/store</module>
     <module>storage/raft</module>
     <module>storage/cluster</module>
+    <module>storage/search</module>
     <module>control/operations</module>
     <module>control/fleet</module>
     <module>graphs/files</module>
@@ -63,6 +64,7 @@
     <dep.jackson>3.3.1</dep.jackson>
     <dep.jacoco>0.8.16</dep.jacoco>
     <dep.cypher>2026.10.2</dep.cypher>
+    <dep.lucene>10.6.0</dep.lucene>
     <dep.mcp>2.2.0</dep.mcp>
     <!-- The native library of 1.29 sends telemetry from Linux and macOS; NativeLibrariesTest checks an upgrade. -->
     <dep.onnxruntime>1.28.0</dep.onnxruntime>
@@ -94,6 +96,10 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${dep.errorprone}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${dep.lucene}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${dep.lucene}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-queryparser</artifactId><version>${dep.lucene}</version><exclusions><exclusion><groupId>org.apache.lucene</groupId><artifactId>lucene-sandbox</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-highlighter</artifactId><version>${dep.lucene}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${dep.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>${dep.ratis}</version></dependency>
@@ -146,6 +152,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -11,6 +11,7 @@
   <artifactId>columns</artifactId>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>

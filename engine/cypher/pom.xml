@@ -14,6 +14,7 @@
     <dependency><groupId>org.neo4j</groupId><artifactId>cypher-antlr-common</artifactId></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -11,6 +11,7 @@
   <artifactId>schema</artifactId>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>

@@ -17,6 +17,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
+import dev.hedgerow.search.SearchIndexes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,7 +41,8 @@ public final class CypherExpressions implements Schemas.Expressions {
                     new GraphTables(
                             new Schema(0, 1, List.of(), List.of(), List.of()),
                             List.of(),
-                            List.of()));
+                            List.of()),
+                    SearchIndexes.OfGraph.NONE);
 
     public CypherExpressions(Environment environment) {
         // A merge converts a row again, and must get the same value. Plain uses of the time are

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.search.SearchIndexes;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class GraphVersion {
     private final Tables tables;
     private final GraphData data;
     private final Size size;
+    private final SearchIndexes.OfGraph indexes;
 
     /** The file with the values; null when they are all in memory. */
     private final @Nullable ChunkFile file;
@@ -37,15 +39,25 @@ public final class GraphVersion {
     record Size(long counted, long added) {}
 
     /** A version whose memory is counted. */
-    GraphVersion(Commit.Lineage lineage, Tables tables, @Nullable ChunkFile file) {
-        this(lineage, tables, new Size(tables.bytes(), 0), file);
+    GraphVersion(
+            Commit.Lineage lineage,
+            Tables tables,
+            @Nullable ChunkFile file,
+            SearchIndexes.OfGraph indexes) {
+        this(lineage, tables, new Size(tables.bytes(), 0), file, indexes);
     }
 
-    GraphVersion(Commit.Lineage lineage, Tables tables, Size size, @Nullable ChunkFile file) {
+    GraphVersion(
+            Commit.Lineage lineage,
+            Tables tables,
+            Size size,
+            @Nullable ChunkFile file,
+            SearchIndexes.OfGraph indexes) {
         this.file = file;
+        this.indexes = indexes;
         this.lineage = lineage;
         this.tables = tables;
-        this.data = Layouts.readable(tables);
+        this.data = Layouts.readable(tables, indexes);
         this.size = size;
     }
 
@@ -53,7 +65,7 @@ public final class GraphVersion {
      * A private version with uncommitted changes. It is not cached, and none is derived from it.
      */
     GraphVersion with(Tables changed) {
-        return new GraphVersion(lineage, changed, size, file);
+        return new GraphVersion(lineage, changed, size, file, indexes);
     }
 
     /** The newest commit that it contains. */
@@ -117,6 +129,10 @@ public final class GraphVersion {
     /** Whether its file could not be read. */
     boolean isDamaged() {
         return file != null && file.isDamaged();
+    }
+
+    SearchIndexes.OfGraph indexes() {
+        return indexes;
     }
 
     Tables tables() {

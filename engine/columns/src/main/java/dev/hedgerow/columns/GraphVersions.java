@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ public final class GraphVersions {
     private final Clock clock;
     private final long budget;
     private final VersionReader reader;
+    private final SearchIndexes search;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition done = lock.newCondition();
     private final MergedVersions merged = new MergedVersions();
@@ -58,7 +60,7 @@ public final class GraphVersions {
     private final VersionCache cache;
 
     /** With the epoch of the view that each was started for. */
-    private final Map<Task, Long> running = new HashMap<>();
+    private final Map<VersionTask, Long> running = new HashMap<>();
 
     /**
      * The newest known epoch of each graph that has had an erasure. Only its versions are cached.
@@ -68,18 +70,6 @@ public final class GraphVersions {
     private final LongAdder scans = new LongAdder();
     private final LongAdder derivations = new LongAdder();
 
-    /** Work that one thread does at a time. */
-    private sealed interface Task {
-        GraphId graph();
-
-        record Head(GraphId graph, long branch) implements Task {}
-
-        record AtCommit(GraphId graph, CommitTimestamp commit) implements Task {}
-
-        /** A long derivation, reading a file, or a scan. */
-        record Slow(GraphId graph) implements Task {}
-    }
-
     /**
      * A version that is wanted.
      *
@@ -87,10 +77,10 @@ public final class GraphVersions {
      *     will do
      */
     private record Target(Graph graph, GraphView view, boolean asHead) {
-        Task task() {
+        VersionTask task() {
             return asHead
-                    ? new Task.Head(graph.id(), view.lineage().tip().branch())
-                    : new Task.AtCommit(graph.id(), view.lineage().commit());
+                    ? new VersionTask.Head(graph.id(), view.lineage().tip().branch())
+                    : new VersionTask.AtCommit(graph.id(), view.lineage().commit());
         }
     }
 
@@ -103,10 +93,12 @@ public final class GraphVersions {
      * @param budget bytes for all versions together
      */
     public GraphVersions(Clock clock, long budget) {
-        this.clock = clock;
-        this.budget = budget;
-        this.cache = new VersionCache(budget);
-        this.reader = new VersionReader(budget);
+        this(clock, budget, SearchIndexes.inMemory(budget / 2, clock));
+    }
+
+    /** The same with search indexes, whose memory counts against the budget too. */
+    public GraphVersions(Clock clock, long budget, SearchIndexes search) {
+        this(clock, budget, search, new VersionReader(budget, search));
     }
 
     /**
@@ -114,11 +106,25 @@ public final class GraphVersions {
      *
      * @param folder for the files
      */
+    public GraphVersions(Environment environment, long budget, Path folder, SearchIndexes search) {
+        this(
+                environment.clock(),
+                budget,
+                search,
+                new VersionReader(budget, search, environment, folder));
+    }
+
+    /** The same with search indexes in memory. */
     public GraphVersions(Environment environment, long budget, Path folder) {
-        this.clock = environment.clock();
+        this(environment, budget, folder, SearchIndexes.inMemory(budget / 2, environment.clock()));
+    }
+
+    private GraphVersions(Clock clock, long budget, SearchIndexes search, VersionReader reader) {
+        this.clock = clock;
         this.budget = budget;
-        this.cache = new VersionCache(budget);
-        this.reader = new VersionReader(budget, environment, folder);
+        this.search = search;
+        this.cache = new VersionCache(budget, search::bytes);
+        this.reader = reader;
     }
 
     /**
@@ -139,7 +145,7 @@ public final class GraphVersions {
                     at instanceof ViewAddress.Head(String name)
                             && name.equals(view.lineage().tip().name());
             var target = new Target(graph, view, asHead);
-            Task task = target.task();
+            VersionTask task = target.task();
             while (true) {
                 Optional<GraphVersion> cached = cached(target);
                 if (cached.isPresent()) {
@@ -153,7 +159,7 @@ public final class GraphVersions {
         }
     }
 
-    private boolean start(Task task, Target target) {
+    private boolean start(VersionTask task, Target target) {
         return running.putIfAbsent(task, target.view().lineage().epoch()) == null;
     }
 
@@ -185,7 +191,7 @@ public final class GraphVersions {
 
     /** Ends the task before it waits for a CPU slot, because other queries wait for the task. */
     private GraphVersion produce(
-            Target target, Task task, Deadline deadline, ResourceAccount account) {
+            Target target, VersionTask task, Deadline deadline, ResourceAccount account) {
         Optional<GraphVersion> quick;
         try {
             quick = cached(target).or(() -> derived(target, VersionCache.CHEAP));
@@ -207,7 +213,7 @@ public final class GraphVersions {
     }
 
     private GraphVersion slowly(Target target, Deadline deadline) {
-        var task = new Task.Slow(target.graph().id());
+        var task = new VersionTask.Slow(target.graph().id());
         var _ = await(() -> start(task, target), deadline);
         try {
             // a damaged file must not be found again
@@ -222,7 +228,7 @@ public final class GraphVersions {
         }
     }
 
-    private void end(Task task) {
+    private void end(VersionTask task) {
         underLock(() -> {
             running.remove(task);
             done.signalAll();
@@ -330,7 +336,7 @@ public final class GraphVersions {
                 return version;
             }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
-            reader.keepChunks(budget - cache.bytes());
+            reader.keepChunks(budget - cache.bytes() - search.bytes());
             merged.retain(cache::contains);
             return cached;
         });
@@ -431,9 +437,12 @@ public final class GraphVersions {
         });
     }
 
-    /** Approximate bytes of all versions in memory. Chunks that versions share count once. */
+    /**
+     * Approximate bytes of all versions and search indexes in memory. Chunks that versions share
+     * count once.
+     */
     public long bytes() {
-        return locked(cache::bytes);
+        return locked(cache::bytes) + search.bytes();
     }
 
     /**
@@ -452,6 +461,7 @@ public final class GraphVersions {
     /** Deletes the files of graphs that were deleted while the process did not run. */
     public void dropAllBut(Predicate<GraphId> existing) {
         reader.deleteAllBut(existing);
+        search.sweep(name -> GraphId.matches(name) && existing.test(new GraphId(name)));
     }
 
     /** Forgets the versions of a branch that was deleted. */
@@ -462,6 +472,7 @@ public final class GraphVersions {
     /** Forgets all versions of a graph that was deleted. */
     public void drop(GraphId graph) {
         var _ = reader.delete(graph);
+        search.drop(graph.value());
         evict(graph, _ -> true);
     }
 
@@ -479,7 +490,8 @@ public final class GraphVersions {
                                         .noneMatch(task ->
                                                 task.getKey().graph().equals(graph)
                                                         && task.getValue() < epoch));
-        return reader.delete(graph) && isIdle;
+        boolean isPurged = search.purge(graph.value(), epoch);
+        return reader.delete(graph) && isIdle && isPurged;
     }
 
     private void evict(GraphId graph, Predicate<GraphVersion> condition) {

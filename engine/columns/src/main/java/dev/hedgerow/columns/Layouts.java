@@ -16,6 +16,7 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.search.SearchIndexes;
 
 /** Chooses between the tables of typed and of open graphs. */
 final class Layouts {
@@ -35,15 +36,15 @@ final class Layouts {
                 : TableMigration.apply((GraphTables) tables, schema);
     }
 
-    static GraphData readable(Tables tables) {
+    static GraphData readable(Tables tables, SearchIndexes.OfGraph indexes) {
         return tables instanceof OpenTables open
-                ? new OpenGraph(open)
-                : new TablesGraph((GraphTables) tables);
+                ? new OpenGraph(open, indexes)
+                : new TablesGraph((GraphTables) tables, indexes);
     }
 
-    static WritableTables writable(Tables tables, Ids ids) {
+    static WritableTables writable(Tables tables, SearchIndexes.OfGraph indexes, Ids ids) {
         return tables instanceof OpenTables open
-                ? new WritableOpenGraph(open, ids)
-                : new WritableGraph((GraphTables) tables, ids);
+                ? new WritableOpenGraph(open, indexes, ids)
+                : new WritableGraph((GraphTables) tables, indexes, ids);
     }
 }

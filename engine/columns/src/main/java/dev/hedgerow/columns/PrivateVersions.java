@@ -38,7 +38,8 @@ public final class PrivateVersions {
                                 view.lineage(),
                                 own.tables().with(changes, check),
                                 own.size(),
-                                own.file()));
+                                own.file(),
+                                own.indexes()));
     }
 
     /** Applies the changes of a transaction to a committed version. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.columns;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
@@ -10,6 +12,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +39,10 @@ public final class SchemaRules {
                     "DURATION",
                     "POINT");
 
+    /** Each search looks for its index here. */
+    private static final Cache<Schema, List<SchemaRule>> CACHE =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
     private SchemaRules() {}
 
     /**
@@ -43,6 +50,10 @@ public final class SchemaRules {
      * unique values and indexes.
      */
     public static List<SchemaRule> of(Schema schema) {
+        return CACHE.get(schema, SchemaRules::translated);
+    }
+
+    private static List<SchemaRule> translated(Schema schema) {
         return labelRules(schema).stream()
                 .filter(rule -> rule.kind() != LabelRule.Kind.MERGE_POLICY)
                 .map(rule ->
@@ -52,7 +63,8 @@ public final class SchemaRules {
                                 rule.isOfNodes(),
                                 rule.label(),
                                 rule.properties(),
-                                translated(rule.argument(), true)))
+                                translated(rule.argument(), true),
+                                rule.options()))
                 .toList();
     }
 
@@ -60,8 +72,11 @@ public final class SchemaRules {
     public static List<LabelRule> labelRules(Schema schema) {
         return schema.isOpen()
                 ? schema.labelRules()
-                : Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                        .flatMap(SchemaRules::labelRules)
+                : Stream.concat(
+                                Stream.<EntityType>concat(
+                                                schema.nodes().stream(), schema.edges().stream())
+                                        .flatMap(SchemaRules::labelRules),
+                                Schemas.searchIndexes(schema).stream())
                         .distinct()
                         .toList();
     }
@@ -87,8 +102,9 @@ public final class SchemaRules {
                 .forEach(each ->
                         add.accept(LabelRule.Kind.UNIQUENESS, type.shape().properties(each)));
         type.shape().indexes().stream()
+                .filter(each -> each.isOrdered(type.shape()))
                 .map(each -> type.shape().properties(each.columns()))
-                .filter(all -> !all.isEmpty() && all.getFirst().type().isIndexable())
+                .filter(all -> !all.isEmpty())
                 .forEach(all -> add.accept(LabelRule.Kind.RANGE_INDEX, all));
         return rules.stream();
     }
@@ -106,7 +122,8 @@ public final class SchemaRules {
                 rule.isOfNodes(),
                 rule.label(),
                 rule.properties(),
-                translated(rule.propertyType(), false));
+                translated(rule.propertyType(), false),
+                rule.options());
     }
 
     private static String translated(String alternatives, boolean toCypher) {

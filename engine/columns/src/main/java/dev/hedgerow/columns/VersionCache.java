@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ final class VersionCache {
     private static final int BUDGET_SHARE = 64;
 
     private final long budget;
+    private final LongSupplier others;
     private final Map<GraphId, Family> families = new HashMap<>();
 
     /** The versions that count: cached or held. */
@@ -99,7 +101,11 @@ final class VersionCache {
         }
     }
 
-    VersionCache(long budget) {
+    /**
+     * @param others the bytes of the budget that something else uses
+     */
+    VersionCache(long budget, LongSupplier others) {
+        this.others = others;
         this.budget = budget;
     }
 
@@ -224,7 +230,7 @@ final class VersionCache {
     }
 
     private void evictOldest() {
-        while (bytes > budget) {
+        while (bytes + others.getAsLong() > budget) {
             Entry victim = first(order, _ -> true);
             if (victim == null) {
                 return;

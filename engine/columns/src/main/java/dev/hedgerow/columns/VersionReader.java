@@ -17,6 +17,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class VersionReader {
     private static final int CACHE_SHARE = 8;
 
     private final long budget;
+    private final SearchIndexes search;
     private final @Nullable Files files;
 
     /** The graph of each version that a background thread is going to write. */
@@ -70,12 +72,14 @@ final class VersionReader {
             Environment environment,
             ReentrantLock writes) {}
 
-    VersionReader(long budget) {
+    VersionReader(long budget, SearchIndexes search) {
+        this.search = search;
         this.budget = budget;
         this.files = null;
     }
 
-    VersionReader(long budget, Environment environment, Path folder) {
+    VersionReader(long budget, SearchIndexes search, Environment environment, Path folder) {
+        this.search = search;
         this.budget = budget;
         var cache = new ChunkCache(budget);
         this.files =
@@ -126,12 +130,21 @@ final class VersionReader {
         }
         return size.added() > size.counted() / UNCOUNTED_SHARE
                 ? counted(graph, base, lineage, tables)
-                : new GraphVersion(lineage, tables, size, file);
+                : new GraphVersion(lineage, tables, size, file, indexes(graph, lineage));
+    }
+
+    private GraphVersion version(
+            Graph graph, Commit.Lineage lineage, Tables tables, @Nullable ChunkFile file) {
+        return new GraphVersion(lineage, tables, file, indexes(graph, lineage));
+    }
+
+    private SearchIndexes.OfGraph indexes(Graph graph, Commit.Lineage lineage) {
+        return search.of(graph.id().value(), lineage.epoch());
     }
 
     private GraphVersion counted(
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables) {
-        var version = new GraphVersion(lineage, tables, base.file());
+        var version = version(graph, lineage, tables, base.file());
         return files == null || version.bytes() <= budget / 2
                 ? version
                 : spilled(graph, base, lineage, tables, files);
@@ -170,8 +183,8 @@ final class VersionReader {
             Tables stored = nearest.tables(graph);
             return Optional.of(
                     nearest.file().size() > budget / 2
-                            ? new GraphVersion(nearest.lineage(), stored, nearest.file())
-                            : new GraphVersion(nearest.lineage(), stored.inMemory(), null));
+                            ? version(graph, nearest.lineage(), stored, nearest.file())
+                            : version(graph, nearest.lineage(), stored.inMemory(), null));
         } catch (HedgerowException e) {
             LOG.log(Level.WARNING, "A graph is read from the store, since its file is damaged", e);
             files.folder().delete(nearest.file());
@@ -190,7 +203,7 @@ final class VersionReader {
         if (target == null) {
             refuseAbove(graph, TableBuilder.estimate(view));
             Tables tables = Layouts.build(view, ChunkTarget.memory());
-            return new GraphVersion(lineage, tables, null);
+            return version(graph, lineage, tables, null);
         }
         refuseAbove(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
@@ -215,7 +228,7 @@ final class VersionReader {
                                         }
                                     });
         }
-        return new GraphVersion(lineage, tables, null);
+        return version(graph, lineage, tables, null);
     }
 
     private void refuseAbove(Graph graph, long needed) {
@@ -240,7 +253,7 @@ final class VersionReader {
                             lineage.tip().name(),
                             new Snapshot(lineage.commit(), lineage.epoch(), stored, file));
         }
-        return new GraphVersion(lineage, stored, file);
+        return version(graph, lineage, stored, file);
     }
 
     /** One file is written at a time. Without it, the next start is only slower. */

@@ -22,7 +22,7 @@ public final class WritableVersion {
      */
     public WritableVersion(GraphVersion base, Environment environment) {
         this.base = base;
-        this.data = Layouts.writable(base.tables(), new Ids(environment));
+        this.data = Layouts.writable(base.tables(), base.indexes(), new Ids(environment));
     }
 
     /** The graph for the statement, which has a writer. */

@@ -26,6 +26,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -81,7 +82,10 @@ class DerivedVersionsTest {
             assertThat(version.schema().version()).isEqualTo(view.schema().version());
             assertThat(TestDump.of(version.data()))
                     .as("%s with %s", at, view.schema())
-                    .isEqualTo(TestDump.of(new TablesGraph(TableBuilder.build(view))));
+                    .isEqualTo(
+                            TestDump.of(
+                                    new TablesGraph(
+                                            TableBuilder.build(view), SearchIndexes.OfGraph.NONE)));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
@@ -77,7 +78,8 @@ class ElementIdsTest {
 
             assertThat(ids).doesNotHaveDuplicates();
             assertThat(column(data, FOUND, ids)).containsOnly(1L);
-            GraphData stored = new TablesGraph(((WritableGraph) data).finish());
+            GraphData stored =
+                    new TablesGraph(((WritableGraph) data).finish(), SearchIndexes.OfGraph.NONE);
             assertThat(column(stored, IDS, List.of())).isEqualTo(ids);
             assertThat(column(stored, FOUND, ids)).containsOnly(1L);
         }

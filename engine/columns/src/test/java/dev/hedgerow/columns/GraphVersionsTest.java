@@ -21,6 +21,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
@@ -78,7 +79,8 @@ class GraphVersionsTest {
     /** What the columns show when they are built from the stored rows. */
     private List<String> stored(ViewAddress address) {
         try (var view = graph.view(address)) {
-            return TestDump.of(new TablesGraph(TableBuilder.build(view)));
+            return TestDump.of(
+                    new TablesGraph(TableBuilder.build(view), SearchIndexes.OfGraph.NONE));
         }
     }
 

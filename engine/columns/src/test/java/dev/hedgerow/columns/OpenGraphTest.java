@@ -23,6 +23,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Store;
@@ -298,7 +299,9 @@ class OpenGraphTest {
             assertThat(TestDump.of(graph.version("main").data()))
                     .isEqualTo(
                             TestDump.of(
-                                    Layouts.readable(Layouts.build(view, ChunkTarget.memory()))));
+                                    Layouts.readable(
+                                            Layouts.build(view, ChunkTarget.memory()),
+                                            SearchIndexes.OfGraph.NONE)));
         }
     }
 

@@ -94,7 +94,12 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
 
     /** Gives a branch other rules. */
     public void migrate(String branch, String rules) {
-        Schema schema = Schemas.parse("open.pg", Schemas.OPEN + rules);
+        migrateTo(branch, Schemas.OPEN + rules);
+}
+
+/** Gives a branch another schema, which can also be typed. */
+public void migrateTo(String branch, String text) {
+Schema schema = Schemas.parse("open.pg", text);
         SchemaMigrationResult begun =
                 store.transact(
                         tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));

@@ -18,6 +18,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.io.IOException;
@@ -126,7 +127,10 @@ class SnapshotTest {
     private void assertThatHeadEqualsTheStore() {
         try (var view = graph.view(ViewAddress.MAIN)) {
             assertThat(TestDump.of(head().data()))
-                    .isEqualTo(TestDump.of(new TablesGraph(TableBuilder.build(view))));
+                    .isEqualTo(
+                            TestDump.of(
+                                    new TablesGraph(
+                                            TableBuilder.build(view), SearchIndexes.OfGraph.NONE)));
         }
     }
 

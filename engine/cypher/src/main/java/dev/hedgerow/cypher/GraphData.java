@@ -1,6 +1,9 @@
 package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.join.FilteredNeighbours;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.Searcher;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,6 +40,14 @@ public interface GraphData extends EntityReader {
      */
     default long statisticsClass() {
         return 0;
+    }
+
+    /**
+     * Searches this version, with its own changes so far. All entities with the labels of the index
+     * join the read set, since each affects the ranking.
+     */
+    default Searcher searcher(IndexDefinition index, ResourceAccount account) {
+        throw CypherError.UNSUPPORTED.of("This graph cannot be searched.");
     }
 
     /** Changes this version; empty when it is read-only. */

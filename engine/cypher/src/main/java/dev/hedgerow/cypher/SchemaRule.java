@@ -1,6 +1,8 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.search.IndexOptions;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An index or a constraint, as {@code CREATE INDEX} declares and {@code SHOW INDEXES} lists it.
@@ -9,6 +11,7 @@ import java.util.List;
  * @param isOfNodes whether {@code label} is a label, or else a relationship type
  * @param propertyType for {@link Kind#PROPERTY_TYPE}, such as {@code LIST<STRING NOT NULL>}; else
  *     empty
+ * @param options of a full-text or vector index
  */
 public record SchemaRule(
         String name,
@@ -16,9 +19,31 @@ public record SchemaRule(
         boolean isOfNodes,
         String label,
         List<String> properties,
-        String propertyType) {
+        String propertyType,
+        IndexOptions options) {
     public SchemaRule {
         properties = List.copyOf(properties);
+    }
+
+    /** A rule that is no search index. */
+    public SchemaRule(
+            String name,
+            Kind kind,
+            boolean isOfNodes,
+            String label,
+            List<String> properties,
+            String propertyType) {
+        this(name, kind, isOfNodes, label, properties, propertyType, IndexOptions.NONE);
+    }
+
+    /** The same rule with another name and other options. */
+    public SchemaRule with(String otherName, IndexOptions others) {
+        return new SchemaRule(otherName, kind, isOfNodes, label, properties, propertyType, others);
+    }
+
+    /** Its label, and the others of a search index. */
+    public List<String> labels() {
+        return Stream.concat(Stream.of(label), options.otherLabels().stream()).toList();
     }
 
     /** What a rule does. */
@@ -26,6 +51,8 @@ public record SchemaRule(
         RANGE_INDEX,
         TEXT_INDEX,
         POINT_INDEX,
+        FULLTEXT_INDEX,
+        VECTOR_INDEX,
         UNIQUENESS,
         KEY,
         EXISTENCE,
@@ -37,12 +64,18 @@ public record SchemaRule(
                 case RANGE_INDEX, UNIQUENESS, KEY -> "range-1.0";
                 case TEXT_INDEX -> "text-2.0";
                 case POINT_INDEX -> "point-1.0";
+                case FULLTEXT_INDEX -> "fulltext-1.0";
+                case VECTOR_INDEX -> "vector-2.0";
                 case EXISTENCE, PROPERTY_TYPE -> "";
             };
         }
 
         public boolean isIndex() {
-            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX;
+            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX || isSearch();
+        }
+
+        public boolean isSearch() {
+            return this == FULLTEXT_INDEX || this == VECTOR_INDEX;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An embedding: numbers of single precision. */
@@ -9,6 +10,24 @@ public final class VectorValue {
 
     public VectorValue(float[] elements) {
         this.elements = elements.clone();
+    }
+
+    /** A copy of the coordinates of a vector or of a list of numbers; null for other values. */
+    public static float @Nullable [] coordinates(@Nullable Object value) {
+        if (value instanceof VectorValue vector) {
+            return vector.elements.clone();
+        }
+        if (!(value instanceof List<?> list) || list.isEmpty()) {
+            return null;
+        }
+        var coordinates = new float[list.size()];
+        for (int i = 0; i < coordinates.length; i++) {
+            if (!(list.get(i) instanceof Number number)) {
+                return null;
+            }
+            coordinates[i] = number.floatValue();
+        }
+        return coordinates;
     }
 
     public int dimensions() {

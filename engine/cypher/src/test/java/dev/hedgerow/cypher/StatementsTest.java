@@ -69,8 +69,8 @@ final class StatementsTest {
             delimiterString = " # ",
             textBlock =
                     """
-                    CREATE FULLTEXT INDEX FOR (n:A) ON EACH [n.x] # Full-text
-                    CREATE VECTOR INDEX FOR (n:A) ON n.x # vector
+                    CREATE FULLTEXT INDEX FOR (n:A) ON EACH [n.x, n.x] # once
+                    CREATE VECTOR INDEX FOR (n:A) ON (n.x, n.y) # one property
                     CREATE LOOKUP INDEX FOR (n) ON EACH labels(n) # always indexed
                     CREATE INDEX FOR (n:A) ON n.x OPTIONS {a: 1} # no options
                     CREATE INDEX FOR (n:A) ON m.x # not defined

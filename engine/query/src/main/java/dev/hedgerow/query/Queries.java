@@ -24,6 +24,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
+import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +48,7 @@ public final class Queries {
     private final MaterializationLocks locks;
     private final Releases releases;
     private final Warm warm;
+    private final SearchIndexes search;
     private final RunningQueries running;
     private final SlowQueryLog slow;
     private final QueryExecutor executor;
@@ -90,18 +92,28 @@ public final class Queries {
         this.graphs = graphs;
         this.operations = operations;
         this.clock = environment.clock();
+        this.scheduler =
+                new WorkScheduler(
+                        clock, environment.threads(), settings.parallel(), settings.workingBytes());
+        this.search =
+                new SearchIndexes(
+                        new SearchIndexes.Settings(
+                                settings.bytes() / 2,
+                                settings.files().map(files -> files.resolve("search")),
+                                scheduler.share() / 4),
+                        clock,
+                        (graph, work) ->
+                                scheduler.startInBackground("search indexes", graph, work));
         this.versions =
                 settings.files()
-                        .map(files -> new GraphVersions(environment, settings.bytes(), files))
-                        .orElseGet(() -> new GraphVersions(clock, settings.bytes()));
+                        .map(files ->
+                                new GraphVersions(environment, settings.bytes(), files, search))
+                        .orElseGet(() -> new GraphVersions(clock, settings.bytes(), search));
         this.locks = new MaterializationLocks(store, environment);
         this.releases = new Releases(store, versions, locks, clock);
         this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
-        this.scheduler =
-                new WorkScheduler(
-                        clock, environment.threads(), settings.parallel(), settings.workingBytes());
         Cypher.Embedder embedder =
                 (text, model, account) ->
                         settings.models()
@@ -130,6 +142,11 @@ public final class Queries {
 
     public Releases releases() {
         return releases;
+    }
+
+    /** The full-text and vector indexes. The node closes them. */
+    public SearchIndexes search() {
+        return search;
     }
 
     public MaterializationLocks locks() {

@@ -125,11 +125,27 @@ public sealed interface Constraint {
     /**
      * An index on these values.
      *
-     * @param options as written, such as {@code metric: cosine} for a vector
+     * @param options of a search index: its {@link #KIND}, its {@link #NAME}, and the settings of
+     *     {@link dev.hedgerow.search.IndexOptions}
      */
     record Index(int number, Columns columns, Map<String, Object> options) implements Constraint {
+        public static final String KIND = "kind";
+        public static final String FULLTEXT = "fulltext";
+        public static final String NAME = "name";
+
         public Index {
             options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
+        }
+
+        public boolean isFullText() {
+            return options.containsKey(KIND);
+        }
+
+        /** Whether it sorts rows by their values. A full-text or vector index does not. */
+        public boolean isOrdered(RowDefinition shape) {
+            return !isFullText()
+                    && shape.properties(columns).stream()
+                            .allMatch(property -> property.type().isIndexable());
         }
     }
 

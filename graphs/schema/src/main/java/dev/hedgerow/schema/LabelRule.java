@@ -1,9 +1,11 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An index, a constraint or a merge policy of an open graph.
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param isOfNodes whether {@code label} is a label, or else a relationship type
  * @param argument the allowed {@linkplain OpenValues#type types} with {@code " | "} between them,
  *     or the policy in small letters; else empty
+ * @param options of a full-text or vector index
  */
 public record LabelRule(
         String name,
@@ -20,8 +23,20 @@ public record LabelRule(
         boolean isOfNodes,
         String label,
         List<String> properties,
-        String argument) {
+        String argument,
+        IndexOptions options) {
     private static final int HASH_CHARACTERS = 8;
+
+    /** A rule that is no search index. */
+    public LabelRule(
+            String name,
+            Kind kind,
+            boolean isOfNodes,
+            String label,
+            List<String> properties,
+            String argument) {
+        this(name, kind, isOfNodes, label, properties, argument, IndexOptions.NONE);
+    }
 
     public LabelRule {
         properties = List.copyOf(properties);
@@ -29,7 +44,12 @@ public record LabelRule(
             String hash =
                     OpenValues.digest(
                             OpenValues.canonical(
-                                    List.of(kind.name(), isOfNodes, label, properties, argument)));
+                                    List.of(
+                                            kind.name(),
+                                            isOfNodes,
+                                            label,
+                                            properties,
+                                            argument + String.join("\0", options.otherLabels()))));
             name =
                     (kind.isIndex() ? "index_" : kind.isConstraint() ? "constraint_" : "merge_")
                             + hash.substring(0, HASH_CHARACTERS);
@@ -41,6 +61,8 @@ public record LabelRule(
         RANGE_INDEX("index"),
         TEXT_INDEX("text index"),
         POINT_INDEX("point index"),
+        FULLTEXT_INDEX("full-text index"),
+        VECTOR_INDEX("vector index"),
         UNIQUENESS("uniqueness constraint"),
         /** Uniqueness and existence. */
         KEY("key constraint"),
@@ -55,7 +77,12 @@ public record LabelRule(
         }
 
         public boolean isIndex() {
-            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX;
+            return this == RANGE_INDEX || this == TEXT_INDEX || this == POINT_INDEX || isSearch();
+        }
+
+        /** Whether it ranks by words or by meaning. */
+        public boolean isSearch() {
+            return this == FULLTEXT_INDEX || this == VECTOR_INDEX;
         }
 
         /** Whether rows can violate it. */
@@ -69,7 +96,7 @@ public record LabelRule(
 
         /** Whether queries can seek by its properties. */
         public boolean hasIndex() {
-            return isIndex() || isUnique();
+            return (isIndex() && !isSearch()) || isUnique();
         }
 
         @Override
@@ -80,7 +107,12 @@ public record LabelRule(
 
     /** The same rule with another name; empty for the default. */
     public LabelRule named(String other) {
-        return new LabelRule(other, kind, isOfNodes, label, properties, argument);
+        return new LabelRule(other, kind, isOfNodes, label, properties, argument, options);
+    }
+
+    /** Its label, and the others of a search index. */
+    public List<String> labels() {
+        return Stream.concat(Stream.of(label), options.otherLabels().stream()).toList();
     }
 
     /** Whether two rules differ at most in their names. */
@@ -144,7 +176,7 @@ public record LabelRule(
                 .formatted(
                         kind,
                         kind == Kind.MERGE_POLICY ? "" : " '" + name + "'",
-                        label,
+                        String.join("|", labels()),
                         String.join(", ", properties),
                         argument.isEmpty() ? "" : ": " + argument);
     }

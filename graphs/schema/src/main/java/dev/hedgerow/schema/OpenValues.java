@@ -115,6 +115,15 @@ public final class OpenValues {
             }
         }
 
+        /** A copy of the elements in single precision. */
+        public float[] toFloats() {
+            float[] floats = Arrays.copyOf(narrow, size());
+            for (int i = 0; i < wide.length; i++) {
+                floats[i] = (float) wide[i];
+            }
+            return floats;
+        }
+
         /** The bytes of each element. */
         public int width() {
             return wide.length == 0 ? Float.BYTES : Double.BYTES;

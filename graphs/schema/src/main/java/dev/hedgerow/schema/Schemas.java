@@ -3,6 +3,7 @@ package dev.hedgerow.schema;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.Printer;
 import dev.hedgerow.schema.language.SchemaCodec;
@@ -36,6 +37,11 @@ public final class Schemas {
         public boolean readsRows() {
             return steps.stream().anyMatch(step -> step.category().readsRows());
         }
+    }
+
+    /** The full-text and vector indexes of a typed or open schema. */
+    public static List<LabelRule> searchIndexes(Schema schema) {
+        return SearchDeclarations.of(schema);
     }
 
     /**

@@ -30,18 +30,21 @@ final class ModulesTest {
                     Map.entry("consensus", Set.of("kernel")),
                     Map.entry("disk", Set.of()),
                     Map.entry("store", Set.of("kernel", "consensus", "disk")),
+                    Map.entry("search", Set.of("kernel")),
                     Map.entry("raft", Set.of("kernel", "consensus")),
                     Map.entry("dynamodb", Set.of("kernel", "store", "operations")),
                     Map.entry("files", Set.of("kernel")),
                     Map.entry("operations", Set.of("kernel", "store")),
                     Map.entry("fleet", Set.of("kernel", "store")),
                     Map.entry("cluster", Set.of("kernel", "consensus", "store", "raft")),
-                    Map.entry("schema", Set.of("kernel", "store", "files")),
+                    Map.entry("schema", Set.of("kernel", "store", "files", "search")),
                     Map.entry("imports", Set.of("kernel", "files", "schema")),
                     Map.entry("graph", Set.of("kernel", "disk", "store", "files", "schema")),
-                    Map.entry("cypher", Set.of("kernel")),
-                    Map.entry("embeddings", Set.of("kernel")),
-                    Map.entry("columns", Set.of("kernel", "files", "schema", "graph", "cypher")),
+                    Map.entry("cypher", Set.of("kernel", "search")),
+                    Map.entry(
+                            "columns",
+                            Set.of("kernel", "files", "schema", "graph", "cypher", "search")),
+Map.entry("embeddings", Set.of("kernel")),
                     Map.entry(
                             "query",
                             Set.of(
@@ -52,7 +55,8 @@ final class ModulesTest {
                                     "graph",
                                     "operations",
                                     "cypher",
-                                    "columns")),
+                                    "columns",
+                                    "search")),
                     Map.entry(
                             "service",
                             Set.of(
@@ -98,6 +102,7 @@ final class ModulesTest {
                                     "query",
                                     "service",
                                     "bolt",
+                                    "search",
                                     "api",
                                     "console")),
                     Map.entry("api", Set.of("kernel")),

@@ -52,6 +52,15 @@ public final class Paged<T> {
                         == other.pages[index >>> SHIFT][index & MASK];
     }
 
+    /**
+     * An object that is identical for all lists which share the chunk, or lack it. It reads no
+     * file.
+     */
+    public Object source(int index) {
+        Object entry = index < size ? pages[index >>> SHIFT][index & MASK] : null;
+        return entry == null ? Paged.class : entry;
+    }
+
     /** Starts a changed copy. */
     public Editor<T> edit() {
         return new Editor<>(this);

@@ -7,6 +7,10 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueVector;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.search.Searcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +29,10 @@ public final class OpenGraph implements GraphData {
     private final Set<String> nodeIndexes;
     private final Set<String> relationshipIndexes;
 
-    public OpenGraph(OpenTables tables) {
+    private final SearchIndexes.OfGraph indexes;
+
+    public OpenGraph(OpenTables tables, SearchIndexes.OfGraph indexes) {
+        this.indexes = indexes;
         this.tables = tables;
         nodeIndexes = OpenTables.indexed(tables.schema(), true);
         relationshipIndexes = OpenTables.indexed(tables.schema(), false);
@@ -38,6 +45,11 @@ public final class OpenGraph implements GraphData {
 
     OpenTables tables() {
         return tables;
+    }
+
+    @Override
+    public Searcher searcher(IndexDefinition index, ResourceAccount account) {
+        return indexes.searcher(index, new OpenDocuments(index, this), account);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.table.ColumnDocuments;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.CypherError;
@@ -10,6 +11,10 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.search.Searcher;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +29,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WritableOpenGraph implements WritableTables {
     private final OpenTables base;
+    private final SearchIndexes.OfGraph indexes;
     private final OpenWriter writer;
     private final OpenReadLog reads;
     private OpenGraph data;
     private PendingEntities pending;
     private boolean isFinished;
 
-    public WritableOpenGraph(OpenTables base, Ids ids) {
+    public WritableOpenGraph(OpenTables base, SearchIndexes.OfGraph indexes, Ids ids) {
+        this.indexes = indexes;
         this.base = base;
         reads = new OpenReadLog(base);
-        data = new OpenGraph(base);
+        data = new OpenGraph(base, indexes);
         pending = new PendingEntities(base);
         writer = new OpenWriter(this, base.schema(), ids);
     }
@@ -82,7 +89,7 @@ public final class WritableOpenGraph implements WritableTables {
     OpenGraph apply() {
         if (!pending.editor().isEmpty()) {
             writer.assignIds();
-            data = new OpenGraph(pending.editor().build(writer::check));
+            data = new OpenGraph(pending.editor().build(writer::check), indexes);
             pending = new PendingEntities(data.tables());
         }
         return data;
@@ -109,6 +116,12 @@ public final class WritableOpenGraph implements WritableTables {
                                     isNode ? "node" : "relationship", writer.id(isNode, number)));
         }
         return changed;
+    }
+
+    @Override
+    public Searcher searcher(IndexDefinition index, ResourceAccount account) {
+        ColumnDocuments.read(index, this);
+        return apply().searcher(index, account);
     }
 
     @Override

@@ -53,7 +53,9 @@ final class TableAccess {
             return false;
         }
         for (Constraint each : table.type().constraints()) {
-            boolean indexes = each instanceof Constraint.Index || each instanceof Constraint.Unique;
+            boolean indexes =
+                    (each instanceof Constraint.Index index && !index.isFullText())
+                            || each instanceof Constraint.Unique;
             if (indexes && each.properties().contains(property.number())) {
                 return true;
             }

@@ -10,8 +10,12 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueVector;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.search.Searcher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,7 +44,10 @@ public final class TablesGraph implements GraphData {
 
     private final Loops loops;
 
-    public TablesGraph(GraphTables tables) {
+    private final SearchIndexes.OfGraph indexes;
+
+    public TablesGraph(GraphTables tables, SearchIndexes.OfGraph indexes) {
+        this.indexes = indexes;
         this.tables = tables;
         this.vocabulary = new SchemaVocabulary(tables.schema());
         for (NodeTable table : tables.nodes()) {
@@ -74,6 +81,11 @@ public final class TablesGraph implements GraphData {
 
     GraphTables tables() {
         return tables;
+    }
+
+    @Override
+    public Searcher searcher(IndexDefinition index, ResourceAccount account) {
+        return indexes.searcher(index, new TableDocuments(index, this), account);
     }
 
     @Override

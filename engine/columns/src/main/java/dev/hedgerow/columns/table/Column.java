@@ -118,6 +118,11 @@ public final class Column {
         return chunks.shares(other.chunks, row >>> Chunk.SHIFT);
     }
 
+    /** See {@link Paged#source}. */
+    public Object source(int chunk) {
+        return chunks.source(chunk);
+    }
+
     /** The chunk that has a row. */
     public Chunk chunk(int row) {
         int number = row >>> Chunk.SHIFT;

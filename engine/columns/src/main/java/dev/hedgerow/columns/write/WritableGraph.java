@@ -3,6 +3,7 @@ package dev.hedgerow.columns.write;
 import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.NumericIds;
 import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.columns.table.ColumnDocuments;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
@@ -15,6 +16,10 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.search.Searcher;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WritableGraph implements WritableTables {
     private final GraphTables base;
+    private final SearchIndexes.OfGraph indexes;
     private final ReadLog reads;
     private final EntityWriter writer;
     private final Set<EntityKey> changed = new LinkedHashSet<>();
@@ -38,12 +44,13 @@ public final class WritableGraph implements WritableTables {
     private Runnable check = () -> {};
     private boolean finished;
 
-    public WritableGraph(GraphTables base, Ids ids) {
+    public WritableGraph(GraphTables base, SearchIndexes.OfGraph indexes, Ids ids) {
+        this.indexes = indexes;
         this.base = base;
         this.reads = new ReadLog(base);
         this.writer = new EntityWriter(this, ids);
         this.tables = base;
-        this.data = new TablesGraph(base);
+        this.data = new TablesGraph(base, indexes);
         this.pending = new PendingChanges(base);
     }
 
@@ -104,7 +111,7 @@ public final class WritableGraph implements WritableTables {
     TablesGraph apply() {
         if (!pending.isEmpty()) {
             tables = pending.apply(check);
-            data = new TablesGraph(tables);
+            data = new TablesGraph(tables, indexes);
             pending = new PendingChanges(tables);
         }
         return data;
@@ -192,6 +199,12 @@ public final class WritableGraph implements WritableTables {
                 pending.relationship(number) != null
                         || !tables.edges().get(TablesGraph.place(number)).rows().exists(row);
         return changed ? readable(relationship(number)) : null;
+    }
+
+    @Override
+    public Searcher searcher(IndexDefinition index, ResourceAccount account) {
+        ColumnDocuments.read(index, this);
+        return apply().searcher(index, account);
     }
 
     @Override

@@ -11,15 +11,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command with an empty name, if a parameter gives the name
  * @param name that parameter
+ * @param options the {@code OPTIONS} of a search index, which can have parameters too
  */
-public record Definition(Command command, Expression.@Nullable Parameter name)
+public record Definition(
+        Command command, Expression.@Nullable Parameter name, @Nullable Expression options)
         implements Statement {
+    public Definition(Command command, Expression.@Nullable Parameter name) {
+        this(command, name, null);
+    }
+
     /**
-     * The command with its name.
+     * The command with its name and options.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if the parameter is no name
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if a parameter is no name, or
+     *     for wrong options
      */
     public Command bind(Map<String, ? extends @Nullable Object> parameters) {
+        Command named = named(parameters);
+        return options != null
+                        && named instanceof Command.Create(SchemaRule rule, boolean ifNotExists)
+                ? new Command.Create(
+                        rule.with(rule.name(), IndexConfig.read(rule, options, parameters)),
+                        ifNotExists)
+                : named;
+    }
+
+    private Command named(Map<String, ? extends @Nullable Object> parameters) {
         if (name == null) {
             return command;
         }
@@ -35,15 +52,7 @@ public record Definition(Command command, Expression.@Nullable Parameter name)
         }
         return switch (command) {
             case Command.Create(SchemaRule rule, boolean ifNotExists) ->
-                    new Command.Create(
-                            new SchemaRule(
-                                    text,
-                                    rule.kind(),
-                                    rule.isOfNodes(),
-                                    rule.label(),
-                                    rule.properties(),
-                                    rule.propertyType()),
-                            ifNotExists);
+                    new Command.Create(rule.with(text, rule.options()), ifNotExists);
             case Command.Drop drop -> new Command.Drop(text, drop.isIndex(), drop.ifExists());
             case Command.CreateDatabase create ->
                     new Command.CreateDatabase(text, create.ifNotExists());

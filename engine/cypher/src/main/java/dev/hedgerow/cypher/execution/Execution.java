@@ -109,6 +109,13 @@ public final class Execution {
         profile = measurements;
     }
 
+    /** Adds to the details of a step in the profile, if there is one. */
+    public void remark(Step step, String text) {
+        if (profile != null) {
+            profile.of(step).remarks().add(text);
+        }
+    }
+
     Operator measured(Step step, Operator operator) {
         return profile == null ? operator : profile.measured(step, operator);
     }

@@ -73,7 +73,11 @@ public final class PlanTable {
             @Nullable Long estimated,
             Profile.@Nullable Measurement measurement,
             long before) {
-        var row = new ArrayList<@Nullable Object>(List.of(step, details));
+        String remarks =
+                measurement == null || measurement.remarks().isEmpty()
+                        ? ""
+                        : "; " + String.join(", ", measurement.remarks());
+        var row = new ArrayList<@Nullable Object>(List.of(step, details + remarks));
         row.add(estimated);
         if (profile != null) {
             row.add(measurement == null ? null : (Object) measurement.rows());

@@ -2,6 +2,8 @@ package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.kernel.Clock;
 import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the rows and measures the time of each step of one execution. */
@@ -15,8 +17,13 @@ public final class Profile {
 
     /** The figures of a step, with the time of the steps that it read from. */
     public static final class Measurement {
+        private final Set<String> remarks = new TreeSet<>();
         private long rows;
         private long nanos;
+
+        Set<String> remarks() {
+            return remarks;
+        }
 
         public long rows() {
             return rows;

@@ -12,6 +12,7 @@ import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.SearchProcedures;
 import dev.hedgerow.cypher.value.Reservation;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -52,7 +53,7 @@ public record CallProcedure(
 
     @Override
     public String description() {
-        return "CallProcedure " + procedure.name();
+        return "CallProcedure " + procedure.name() + SearchProcedures.accuracy(procedure);
     }
 
     @Override
@@ -106,7 +107,13 @@ public record CallProcedure(
                 for (CompiledExpression argument : arguments) {
                     values.add(argument.evaluator().value(execution, in, row));
                 }
-                rows = Call.rows(procedure, values, execution, memory);
+                rows =
+                        Call.rows(
+                                procedure,
+                                values,
+                                execution,
+                                memory,
+                                text -> execution.remark(CallProcedure.this, text));
                 return true;
             }
         };

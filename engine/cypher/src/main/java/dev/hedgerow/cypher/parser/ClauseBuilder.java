@@ -82,6 +82,10 @@ final class ClauseBuilder {
             ClauseContext each = contexts.get(i);
             if (each.letClause() != null) {
                 all.addAll(let(each.letClause()));
+            } else if (each.matchClause() != null && each.matchClause().searchClause() != null) {
+                var match = (Clause.Match) clause(each);
+                all.addAll(
+                        new SearchBuilder(this).search(each.matchClause().searchClause(), match));
             } else if (each.composableCommandClauses() != null) {
                 count(each);
                 all.addAll(
@@ -140,9 +144,7 @@ final class ClauseBuilder {
     }
 
     private Clause match(MatchClauseContext context) {
-        if (context.searchClause() != null) {
-            throw SourcePositions.unsupported(context.searchClause());
-        }
+
         if (!context.hint().isEmpty() && firstHint == null) {
             firstHint = SourcePositions.of(context.hint(0));
         }

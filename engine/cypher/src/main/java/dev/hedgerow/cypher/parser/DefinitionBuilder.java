@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.value.CypherType;
+import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,12 +36,16 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndex_Context;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropConstraintContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropIndexContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiLabelNodePatternContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiRelTypeRelPatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyListContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WaitClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WithPropertiesContext;
 
 /** Builds the commands for indexes, constraints and databases. */
 final class DefinitionBuilder {
@@ -82,12 +87,22 @@ final class DefinitionBuilder {
 
     private Definition index(CreateIndexContext context) {
         CreateIndex_Context index = context.createIndex_();
-        if (index == null) {
+        if (context.LOOKUP() != null) {
             throw CypherError.UNSUPPORTED.at(
                     SourcePositions.of(context),
-                    context.LOOKUP() != null
-                            ? "Lookup indexes are not supported. Labels and relationship types are always indexed."
-                            : "Full-text and vector indexes are not supported. Use CONTAINS or vector.similarity.cosine in a scan.");
+                    "Lookup indexes are not supported. Labels and relationship types are always indexed.");
+        }
+        if (context.createFulltextIndex() != null) {
+            return search(
+                    context.createFulltextIndex(),
+                    Kind.FULLTEXT_INDEX,
+                    context.createFulltextIndex().enclosedPropertyList());
+        }
+        if (context.createVectorIndex() != null) {
+            return search(
+                    context.createVectorIndex(),
+                    Kind.VECTOR_INDEX,
+                    context.createVectorIndex().propertyList());
         }
         Kind kind =
                 context.TEXT() != null
@@ -98,6 +113,48 @@ final class DefinitionBuilder {
         return new Definition(
                 new Command.Create(rule, index.IF() != null),
                 parameter(index.commandNameExpression()));
+    }
+
+    private Definition search(ParserRuleContext context, Kind kind, ParserRuleContext list) {
+        ParserRuleContext node = context.getRuleContext(MultiLabelNodePatternContext.class, 0);
+        ParserRuleContext pattern =
+                node != null
+                        ? node
+                        : context.getRuleContext(MultiRelTypeRelPatternContext.class, 0);
+        String variable = ExpressionBuilder.name(pattern.getRuleContext(VariableContext.class, 0));
+        List<String> labels =
+                pattern.getRuleContexts(SymbolicNameStringContext.class).stream()
+                        .map(ExpressionBuilder::name)
+                        .distinct()
+                        .toList();
+        WithPropertiesContext with = context.getRuleContext(WithPropertiesContext.class, 0);
+        var options =
+                new IndexOptions(
+                        Map.of(),
+                        labels.subList(1, labels.size()),
+                        with == null
+                                ? List.of()
+                                : properties(with.enclosedPropertyList(), variable, true));
+        CommandNameExpressionContext name =
+                context.getRuleContext(CommandNameExpressionContext.class, 0);
+        var rule =
+                new SchemaRule(
+                        written(name),
+                        kind,
+                        node != null,
+                        labels.getFirst(),
+                        properties(list, variable, kind == Kind.FULLTEXT_INDEX),
+                        "",
+                        options);
+        CommandOptionsContext clause = context.getRuleContext(CommandOptionsContext.class, 0);
+        return new Definition(
+                new Command.Create(rule, context.getToken(Cypher25Parser.IF, 0) != null),
+                parameter(name),
+                clause == null
+                        ? null
+                        : clause.mapOrParameter().map() != null
+                                ? expressions.map(clause.mapOrParameter().map())
+                                : ExpressionBuilder.parameter(clause.mapOrParameter().parameter()));
     }
 
     private Definition constraint(CreateConstraintContext context) {
@@ -155,8 +212,29 @@ final class DefinitionBuilder {
                 context.getRuleContext(CommandRelPatternContext.class, 0);
         String variable =
                 ExpressionBuilder.name(node != null ? node.variable() : relationship.variable());
+        List<String> properties =
+                properties(
+                        list,
+                        variable,
+                        kind == Kind.RANGE_INDEX || kind == Kind.UNIQUENESS || kind == Kind.KEY);
+        return new SchemaRule(
+                written(context.getRuleContext(CommandNameExpressionContext.class, 0)),
+                kind,
+                node != null,
+                ExpressionBuilder.name(
+                        node != null
+                                ? node.labelType().symbolicNameString()
+                                : relationship.relType().symbolicNameString()),
+                properties,
+                type);
+    }
+
+    private static List<String> properties(
+            ParserRuleContext list, String variable, boolean mayBeComposite) {
         ParserRuleContext accesses =
-                list.enclosedPropertyList() != null ? list.enclosedPropertyList() : list;
+                list instanceof PropertyListContext outer && outer.enclosedPropertyList() != null
+                        ? outer.enclosedPropertyList()
+                        : list;
         for (VariableContext each : accesses.getRuleContexts(VariableContext.class)) {
             if (!ExpressionBuilder.name(each).equals(variable)) {
                 throw CypherError.UNDEFINED_VARIABLE.at(
@@ -169,8 +247,7 @@ final class DefinitionBuilder {
                 accesses.getRuleContexts(PropertyContext.class).stream()
                         .map(each -> ExpressionBuilder.name(each.propertyKeyName()))
                         .toList();
-        boolean mayBeComposite =
-                kind == Kind.RANGE_INDEX || kind == Kind.UNIQUENESS || kind == Kind.KEY;
+
         if (mayBeComposite
                 ? Set.copyOf(properties).size() < properties.size()
                 : properties.size() > 1) {
@@ -180,16 +257,7 @@ final class DefinitionBuilder {
                             ? "Name each property once."
                             : "This kind of index or constraint has one property.");
         }
-        return new SchemaRule(
-                written(context.getRuleContext(CommandNameExpressionContext.class, 0)),
-                kind,
-                node != null,
-                ExpressionBuilder.name(
-                        node != null
-                                ? node.labelType().symbolicNameString()
-                                : relationship.relType().symbolicNameString()),
-                properties,
-                type);
+        return properties;
     }
 
     /** Accepts the options that say what holds anyway, as the output of {@code SHOW} has them. */
@@ -209,7 +277,8 @@ final class DefinitionBuilder {
                         .allMatch(each ->
                                 each.getValue()
                                         .equals(defaults.get(Keywords.lower(each.getKey()))))) {
-            throw SourcePositions.unsupported(context, "Indexes have no options. Remove them.");
+            throw SourcePositions.unsupported(
+                    context, "Such indexes have no options. Remove them.");
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -33,6 +34,7 @@ public final class Call {
     private final List<@Nullable Object> arguments;
     private final Execution execution;
     private final Reservation memory;
+    private final Consumer<String> remarks;
     private final List<List<@Nullable Object>> rows = new ArrayList<>();
     private @Nullable Iterator<List<@Nullable Object>> stream;
 
@@ -40,8 +42,10 @@ public final class Call {
             Procedure procedure,
             List<@Nullable Object> arguments,
             Execution execution,
-            Reservation memory) {
+            Reservation memory,
+            Consumer<String> remarks) {
         this.procedure = procedure;
+        this.remarks = remarks;
         this.arguments = arguments;
         this.execution = execution;
         this.memory = memory;
@@ -51,16 +55,18 @@ public final class Call {
      * Calls a procedure. One without columns returns one empty row.
      *
      * @param memory gets the bytes of the rows and of the procedure's own data
+     * @param remarks gets what the profile should say about the call
      */
     public static Iterator<List<@Nullable Object>> rows(
             Procedure procedure,
             List<@Nullable Object> arguments,
             Execution execution,
-            Reservation memory) {
+            Reservation memory,
+            Consumer<String> remarks) {
         // a range costs no memory until a procedure copies it
         arguments.replaceAll(each ->
                 each instanceof RangeList range ? ListValue.of(range, execution.budget()) : each);
-        var call = new Call(procedure, arguments, execution, memory);
+        var call = new Call(procedure, arguments, execution, memory, remarks);
         arguments.forEach(execution.budget()::visit);
         procedure.body().run(call);
         if (procedure.outputs().isEmpty()) {
@@ -85,6 +91,10 @@ public final class Call {
     void reserve(long bytes) {
         budget().step(1 + (bytes >>> 6));
         memory.reserve(bytes);
+    }
+
+    void remark(String text) {
+        remarks.accept(text);
     }
 
     Execution execution() {

@@ -69,16 +69,16 @@ final class DatabaseProcedures {
                                         "Neo4j Kernel", List.of(COMPATIBLE_VERSION), "community")),
                 Procedure.reading(
                         "db.awaitIndexes(timeOutSeconds?: INTEGER)",
-                        "Returns at once, because `CREATE INDEX` returns when its index is online.",
-                        _ -> {}),
+                        "Builds what the search indexes of this version lack, so that the next search need not. Other indexes need no time.",
+                        call -> SearchTarget.await(call, RuleProcedures.rules(call), 0)),
                 Procedure.reading(
                         "db.awaitIndex(indexName: STRING, timeOutSeconds?: INTEGER)",
-                        "Fails if there is no such index.",
-                        DatabaseProcedures::awaitIndex),
+                        "The same for one index. Fails if there is no such index.",
+                        call -> SearchTarget.await(call, List.of(index(call)), 1)),
                 Procedure.reading(
                         "db.resampleIndex(indexName: STRING)",
-                        "The same: statistics come from the version that a query reads, so they are never outdated.",
-                        DatabaseProcedures::awaitIndex),
+                        "Fails if there is no such index. Statistics come from the version that a query reads, so they are never outdated.",
+                        DatabaseProcedures::index),
                 Procedure.reading(
                         "db.resampleOutdatedIndexes()",
                         "Returns at once, because no statistics are outdated.",
@@ -136,15 +136,16 @@ final class DatabaseProcedures {
                 call -> new TreeSet<>(names.apply(call.graph().vocabulary())).forEach(call::emit));
     }
 
-    private static void awaitIndex(Call call) {
+    private static SchemaRule index(Call call) {
         String name = call.get(String.class, 0);
-        if (RuleProcedures.rules(call).stream()
-                .noneMatch(each ->
-                        each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())) {
-            throw CypherError.INDEX_NOT_FOUND.of(
-                    "There is no index %s. SHOW INDEXES lists them."
-                            .formatted(ValueFormat.described(name)));
-        }
+        return RuleProcedures.rules(call).stream()
+                .filter(each ->
+                        each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())
+                .findFirst()
+                .orElseThrow(() ->
+                        CypherError.INDEX_NOT_FOUND.of(
+                                "There is no index %s. SHOW INDEXES lists them."
+                                        .formatted(ValueFormat.described(name))));
     }
 
     private static Function<Object, String> typeName(Call call) {

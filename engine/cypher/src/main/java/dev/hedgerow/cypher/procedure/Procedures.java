@@ -17,6 +17,7 @@ public interface Procedures {
                             DatabaseProcedures.all(),
                             MetaProcedures.all(),
                             RuleProcedures.all(),
+                            SearchProcedures.all(),
                             WriteProcedures.all(),
                             List.of(NodeMerge.PROCEDURE, EmbedProcedure.of(Cypher.Embedder.NONE)),
                             PathProcedures.all())
@@ -29,7 +30,11 @@ public interface Procedures {
      */
     Procedures STANDARD =
             of(
-                    Stream.of(BUILT_IN, ShowProcedures.all(), DetachedValues.all())
+                    Stream.of(
+                                    BUILT_IN,
+                                    ShowProcedures.all(),
+                                    SearchProcedures.ofClauses(),
+                                    DetachedValues.all())
                             .flatMap(List::stream));
 
     /** The procedure with a name, which has to have the right case. */

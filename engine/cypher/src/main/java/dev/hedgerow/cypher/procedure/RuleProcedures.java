@@ -43,7 +43,7 @@ final class RuleProcedures {
     /** The rules of one label or relationship type. */
     static Stream<SchemaRule> rules(Call call, boolean isOfNodes, String label) {
         return call.graph().vocabulary().rules().stream()
-                .filter(each -> each.isOfNodes() == isOfNodes && each.label().equals(label));
+                .filter(each -> each.isOfNodes() == isOfNodes && each.labels().contains(label));
     }
 
     /** The type of the index that a rule is or owns; empty if there is none. */
@@ -52,6 +52,8 @@ final class RuleProcedures {
             case RANGE_INDEX, UNIQUENESS, KEY -> "RANGE";
             case TEXT_INDEX -> "TEXT";
             case POINT_INDEX -> "POINT";
+            case FULLTEXT_INDEX -> "FULLTEXT";
+            case VECTOR_INDEX -> "VECTOR";
             case EXISTENCE, PROPERTY_TYPE -> "";
         };
     }
@@ -97,7 +99,7 @@ final class RuleProcedures {
             if (!indexType(rule).isEmpty()) {
                 var memory = new Reservation(call.budget());
                 var values = new ValueIds(memory);
-                boolean isUnique = !rule.kind().isIndex();
+                boolean isUnique = !rule.kind().isIndex() || rule.kind().isSearch();
                 long size =
                         entries(call, rule)
                                 .mapToLong(entry -> isUnique ? 0 : values.add(entry))
@@ -158,7 +160,10 @@ final class RuleProcedures {
         var seen = new ValueIds(memory);
         var values = new ListValue();
         rules(call, true, call.get(String.class, 0))
-                .filter(each -> !indexType(each).isEmpty() && each.properties().contains(key))
+                .filter(each ->
+                        !indexType(each).isEmpty()
+                                && !each.kind().isSearch()
+                                && each.properties().contains(key))
                 .flatMap(rule ->
                         entries(call, rule).map(entry -> entry.get(rule.properties().indexOf(key))))
                 .forEach(value -> {

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
+import dev.hedgerow.cypher.ast.IndexConfig;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.Signature;
 import java.util.Comparator;
@@ -82,8 +83,9 @@ public final class ShowProcedures {
                         100.0,
                         type,
                         entityType(rule),
-                        List.of(rule.label()),
-                        rule.properties(),
+                        rule.labels(),
+                        Stream.concat(rule.properties().stream(), rule.options().filters().stream())
+                                .toList(),
                         rule.kind().provider(),
                         rule.kind().isIndex() ? null : rule.name(),
                         null,
@@ -125,22 +127,42 @@ public final class ShowProcedures {
 
     private static Map<String, Object> options(SchemaRule rule) {
         return new TreeMap<>(
-                Map.of("indexConfig", Map.of(), "indexProvider", rule.kind().provider()));
+                Map.of(
+                        "indexConfig",
+                        rule.kind().isSearch() ? IndexConfig.of(rule) : Map.of(),
+                        "indexProvider",
+                        rule.kind().provider()));
     }
 
     /** The command that creates a rule. */
     static String statement(SchemaRule rule) {
         String variable = rule.isOfNodes() ? "n" : "r";
+        String labels =
+                rule.labels().stream().map(ShowProcedures::quoted).collect(Collectors.joining("|"));
         String target =
                 quoted(rule.name())
                         + " FOR "
-                        + (rule.isOfNodes()
-                                ? "(n:" + quoted(rule.label()) + ")"
-                                : "()-[r:" + quoted(rule.label()) + "]-()");
-        String properties =
-                rule.properties().stream()
-                        .map(each -> variable + "." + quoted(each))
-                        .collect(Collectors.joining(", ", "(", ")"));
+                        + (rule.isOfNodes() ? "(n:" + labels + ")" : "()-[r:" + labels + "]-()");
+        String properties = "(" + accesses(variable, rule.properties()) + ")";
+        if (rule.kind().isSearch()) {
+            List<String> filters = rule.options().filters();
+            return "CREATE %s INDEX %s ON %s%s OPTIONS {indexConfig: {%s}}"
+                    .formatted(
+                            RuleProcedures.indexType(rule),
+                            target,
+                            rule.kind() == Kind.VECTOR_INDEX
+                                    ? properties
+                                    : "EACH [" + accesses(variable, rule.properties()) + "]",
+                            filters.isEmpty() ? "" : " WITH [" + accesses(variable, filters) + "]",
+                            IndexConfig.of(rule).entrySet().stream()
+                                    .map(each ->
+                                            quoted(each.getKey())
+                                                    + ": "
+                                                    + (each.getValue() instanceof String text
+                                                            ? "'" + text + "'"
+                                                            : each.getValue()))
+                                    .collect(Collectors.joining(", ")));
+        }
         if (rule.kind().isIndex()) {
             return "CREATE %s INDEX %s ON %s"
                     .formatted(RuleProcedures.indexType(rule), target, properties);
@@ -155,6 +177,12 @@ public final class ShowProcedures {
                             case EXISTENCE -> "NOT NULL";
                             default -> ":: " + rule.propertyType();
                         });
+    }
+
+    private static String accesses(String variable, List<String> properties) {
+        return properties.stream()
+                .map(each -> variable + "." + quoted(each))
+                .collect(Collectors.joining(", "));
     }
 
     static String quoted(String name) {

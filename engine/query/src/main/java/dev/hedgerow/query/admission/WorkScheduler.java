@@ -22,6 +22,8 @@ public final class WorkScheduler {
      */
     private static final long STEP_BYTES = 64 << 10;
 
+    private static final Duration FOREVER = Duration.ofDays(3_650);
+
     private final Clock clock;
     private final Threads threads;
     private final LongAdder helpers = new LongAdder();
@@ -50,6 +52,22 @@ public final class WorkScheduler {
         var account = new Account(owner, graph, deadline);
         account.enter(false);
         return run(account, work);
+    }
+
+    /**
+     * Starts work of the node on a thread of its own. It takes turns with queries like one more
+     * token, has no deadline, and is never rejected.
+     */
+    public void startInBackground(String owner, String graph, Consumer<ResourceAccount> work) {
+        var _ =
+                threads.start(
+                        owner,
+                        () -> {
+                            try (var account = new Account(owner, graph, clock.deadline(FOREVER))) {
+                                account.enter(true);
+                                work.accept(account);
+                            }
+                        });
     }
 
     /** Runs work that mostly waits for I/O: it takes memory from the pool, and no slot. */

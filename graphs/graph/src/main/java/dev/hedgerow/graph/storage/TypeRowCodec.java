@@ -9,7 +9,6 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCodec;
-import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
@@ -43,14 +42,8 @@ public final class TypeRowCodec {
         this.uniques = type.shape().uniques();
         this.indexes =
                 type.shape().indexes().stream()
-                        .filter(index -> isOrdered(type.shape(), index))
+                        .filter(index -> index.isOrdered(type.shape()))
                         .toList();
-    }
-
-    /** Whether entries of the store index the value. Vectors have no such index. */
-    private static boolean isOrdered(RowDefinition shape, Constraint.Index index) {
-        return shape.properties(index.columns()).stream()
-                .allMatch(property -> property.type().isIndexable());
     }
 
     public EntityType type() {

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
 import dev.hedgerow.schema.language.Token.Kind;
@@ -30,9 +31,30 @@ final class AnnotationParser {
     List<Mark> marks() {
         var marks = new ArrayList<Mark>();
         while (tokenStream.peek().is("@")) {
-            marks.add(mark());
+            boolean continuesLine = tokenStream.previous().line() == tokenStream.peek().line();
+            Mark mark = mark();
+            marks.add(continuesLine ? expanded(mark) : mark);
         }
         return marks;
+    }
+
+    /**
+     * In the line of a property, {@code @index(text)} is short for {@code @index(kind: fulltext)}.
+     */
+    private static Mark expanded(Mark mark) {
+        List<Argument> arguments = new ArrayList<>(mark.arguments());
+        if (!mark.name().text().equals("index")
+                || arguments.isEmpty()
+                || !(arguments.getFirst() instanceof Argument.Word(Token word))
+                || word.kind() != Kind.NAME
+                || !List.of("text", Constraint.Index.FULLTEXT).contains(word.text())
+                || !arguments.stream().skip(1).allMatch(Argument.Named.class::isInstance)) {
+            return mark;
+        }
+        var kind = new Token(Kind.NAME, Constraint.Index.KIND, word.line(), word.column());
+        arguments.set(
+                0, new Argument.Named(kind, new Argument.Literal(word, Constraint.Index.FULLTEXT)));
+        return new Mark(mark.name(), arguments);
     }
 
     Mark mark() {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The annotations of the schema language, where they are allowed, and their arguments. */
 final class AnnotationRules {
     static final String RENAME_FROM = Annotation.RENAME_FROM;
+    static final Set<String> REPEATABLE = Set.of("check", "index");
+
     private static final int TEXT_MAX = 10_000;
     private static final List<String> OF_PROPERTIES =
             List.of(
@@ -71,7 +73,7 @@ final class AnnotationRules {
             String name = mark.name().text();
             if (!annotationPosition.allowed().contains(name)) {
                 misplaced(mark.name(), annotationPosition);
-            } else if (!seen.add(name) && !name.equals("check")) {
+            } else if (!seen.add(name) && !REPEATABLE.contains(name)) {
                 problems.report(mark.name(), "@%s occurs twice".formatted(name), "remove one");
             } else {
                 good.add(mark);

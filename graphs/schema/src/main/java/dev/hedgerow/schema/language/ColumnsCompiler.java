@@ -133,6 +133,35 @@ final class ColumnsCompiler {
                 && find(columns.properties().getFirst()).type() instanceof ValueType.VectorOf;
     }
 
+    /** Whether a full-text index can have the columns. */
+    boolean isText(Mark mark, Columns columns) {
+        boolean good =
+                !columns.source()
+                        && !columns.target()
+                        && columns.properties().size() <= OpenCompiler.PROPERTIES_MAX;
+        if (!good) {
+            problems.report(
+                    mark.name(),
+                    "a full-text index has up to %d properties, and no ends"
+                            .formatted(OpenCompiler.PROPERTIES_MAX));
+        }
+        for (int number : columns.properties()) {
+            Property property = find(number);
+            ValueType type =
+                    property.type() instanceof ValueType.ListOf list
+                            ? list.element()
+                            : property.type();
+            if (type != ValueType.Scalar.STRING) {
+                problems.report(
+                        mark.name(),
+                        "a full-text index requires strings; %s is %s"
+                                .formatted(property.name(), property.type()));
+                good = false;
+            }
+        }
+        return good;
+    }
+
     boolean isIndexable(Mark mark, Columns columns) {
         boolean good = isFew(mark, columns);
         for (int number : columns.properties()) {

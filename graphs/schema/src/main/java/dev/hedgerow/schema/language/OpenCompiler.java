@@ -5,17 +5,22 @@ import dev.hedgerow.schema.LabelRule.Kind;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
+import dev.hedgerow.search.IndexOptions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles a schema that begins with {@code open}. Its declarations are rules on labels and
@@ -24,7 +29,12 @@ import java.util.stream.Stream;
  */
 final class OpenCompiler {
     private static final int RULES_MAX = 5_000;
-    private static final int PROPERTIES_MAX = 32;
+    static final int PROPERTIES_MAX = 32;
+
+    /** The options that name a further label, and a property for filters. Both can be repeated. */
+    static final String ALSO = "also";
+
+    static final String WITH = "with";
     private static final Map<String, Kind> INDEXES =
             Map.of("range", Kind.RANGE_INDEX, "text", Kind.TEXT_INDEX, "point", Kind.POINT_INDEX);
 
@@ -177,6 +187,11 @@ final class OpenCompiler {
                     "there are @unique, @key, @index and @merge; @required and @typed name the constraints of a property");
             return;
         }
+        Kind search = word.equals("index") ? searchKind(mark) : null;
+        if (search != null) {
+            search(mark, named.size(), search, properties);
+            return;
+        }
         Map<String, String> options =
                 word.equals("index")
                         ? options(mark, named.size(), "name", "kind")
@@ -185,19 +200,90 @@ final class OpenCompiler {
                 word.equals("index")
                         ? INDEXES.get(options.getOrDefault("kind", "range"))
                         : word.equals("key") ? Kind.KEY : Kind.UNIQUENESS;
-        int max = kind == Kind.TEXT_INDEX || kind == Kind.POINT_INDEX ? 1 : PROPERTIES_MAX;
         if (kind == null) {
             problems.report(
                     mark.name(),
                     "there is no such kind of index",
-                    "there are range, text and point");
-        } else if (properties.isEmpty()
-                || properties.size() > max
-                || Set.copyOf(properties).size() < properties.size()) {
+                    "there are range, text, point, fulltext and vector");
+        } else if (fits(mark, kind, properties)) {
+            add(mark.name(), options.getOrDefault("name", ""), kind, properties, "");
+        }
+    }
+
+    private boolean fits(Mark mark, Kind kind, List<String> properties) {
+        int max =
+                kind == Kind.TEXT_INDEX || kind == Kind.POINT_INDEX || kind == Kind.VECTOR_INDEX
+                        ? 1
+                        : PROPERTIES_MAX;
+        boolean fits =
+                !properties.isEmpty()
+                        && properties.size() <= max
+                        && Set.copyOf(properties).size() == properties.size();
+        if (!fits) {
             problems.report(
                     mark.name(), "the %s needs 1 to %d different properties".formatted(kind, max));
-        } else {
-            add(mark.name(), options.getOrDefault("name", ""), kind, properties, "");
+        }
+        return fits;
+    }
+
+    /** As in a typed schema, a metric is enough to declare a vector index. */
+    private static @Nullable Kind searchKind(Mark mark) {
+        for (Argument argument : mark.arguments()) {
+            if (argument instanceof Argument.Named(Token at, Argument value)) {
+                String option = at.text() + ": " + AnnotationRules.plain(value);
+                if (option.equals("kind: fulltext")) {
+                    return Kind.FULLTEXT_INDEX;
+                }
+                if (option.equals("kind: vector") || at.text().equals(IndexOptions.METRIC)) {
+                    return Kind.VECTOR_INDEX;
+                }
+            }
+        }
+        return null;
+    }
+
+    private void search(Mark mark, int first, Kind kind, List<String> properties) {
+        boolean isVector = kind == Kind.VECTOR_INDEX;
+        List<String> settings = isVector ? IndexOptions.OF_VECTORS : IndexOptions.OF_TEXTS;
+        var labels = new LinkedHashSet<>(List.of(label));
+        var filters = new LinkedHashSet<String>();
+        var seen = new HashSet<String>();
+        IndexOptions options = IndexOptions.NONE;
+        String name = "";
+        for (Argument argument : mark.arguments().subList(first, mark.arguments().size())) {
+            String option = argument instanceof Argument.Named ? argument.at().text() : "";
+            String value =
+                    argument instanceof Argument.Named(_, Argument given)
+                            ? String.valueOf(AnnotationRules.plain(given))
+                            : "";
+            if (option.equals(ALSO) || (option.equals(WITH) && isVector)) {
+                OpenValues.problemOfName(value)
+                        .ifPresent(problem -> problems.report(argument.at(), problem));
+                (option.equals(ALSO) ? labels : filters).add(value);
+            } else if (option.equals("name") && seen.add(option)) {
+                name = value;
+            } else if (settings.contains(option) && seen.add(option)) {
+                Optional<String> problem = SearchDeclarations.problem(option, value);
+                problem.ifPresent(text -> problems.report(argument.at(), text));
+                options = problem.isEmpty() ? options.with(option, value) : options;
+            } else if (!(option + value).equals(isVector ? "kindvector" : "kindfulltext")) {
+                problems.report(
+                        argument.at(),
+                        "the %s has no such argument".formatted(kind),
+                        "it takes name, also and " + String.join(", ", settings));
+            }
+        }
+        if (labels.size() + filters.size() > 2 * PROPERTIES_MAX) {
+            problems.report(
+                    mark.name(),
+                    "an index has at most %d labels and filters".formatted(2 * PROPERTIES_MAX));
+        } else if (fits(mark, kind, properties)) {
+            var all =
+                    new IndexOptions(
+                            options.settings(),
+                            labels.stream().skip(1).toList(),
+                            List.copyOf(filters));
+            add(mark.name(), new LabelRule(name, kind, isOfNodes, label, properties, "", all));
         }
     }
 
@@ -218,7 +304,10 @@ final class OpenCompiler {
     }
 
     private void add(Token at, String name, Kind kind, List<String> properties, String argument) {
-        var rule = new LabelRule(name, kind, isOfNodes, label, properties, argument);
+        add(at, new LabelRule(name, kind, isOfNodes, label, properties, argument));
+    }
+
+    private void add(Token at, LabelRule rule) {
         OpenValues.problemOfName(rule.name()).ifPresent(problem -> problems.report(at, problem));
         LabelRule other = rules.putIfAbsent(rule.name(), rule);
         if (other != null) {

@@ -92,15 +92,27 @@ final class OpenPrinter {
         switch (rule.kind()) {
             case TEXT_INDEX -> arguments.add("kind: text");
             case POINT_INDEX -> arguments.add("kind: point");
+            case FULLTEXT_INDEX -> arguments.add("kind: fulltext");
+            case VECTOR_INDEX -> arguments.add("kind: vector");
             case MERGE_POLICY -> arguments.add(rule.argument());
             default -> {}
         }
+        if (!rule.options().settings().isEmpty()) {
+            arguments.add(Printer.words(rule.options().settings()));
+        }
+        rule.options()
+                .otherLabels()
+                .forEach(each -> arguments.add(OpenCompiler.ALSO + ": " + Printer.quoted(each)));
+        rule.options()
+                .filters()
+                .forEach(each -> arguments.add(OpenCompiler.WITH + ": " + Printer.quoted(each)));
         if (!hasDefaultName(rule)) {
             arguments.add("name: " + Printer.quoted(rule.name()));
         }
         String word =
                 switch (rule.kind()) {
-                    case RANGE_INDEX, TEXT_INDEX, POINT_INDEX -> "index";
+                    case RANGE_INDEX, TEXT_INDEX, POINT_INDEX, FULLTEXT_INDEX, VECTOR_INDEX ->
+                            "index";
                     case UNIQUENESS -> "unique";
                     case KEY -> "key";
                     case EXISTENCE -> "required";

@@ -196,10 +196,20 @@ public final class Printer {
                 && columns.properties().getFirst() == property.number();
     }
 
-    private static String words(Map<String, Object> options) {
+    static String words(Map<String, ?> options) {
         var words = new ArrayList<String>();
-        options.forEach((name, value) -> words.add(name + ": " + value));
+        options.forEach((name, value) ->
+                words.add(
+                        name
+                                + ": "
+                                + (isBare(name, value.toString())
+                                        ? value
+                                        : quoted(value.toString()))));
         return String.join(", ", words);
+    }
+
+    private static boolean isBare(String option, String value) {
+        return !option.equals(Constraint.Index.NAME) && value.matches("[a-z][a-z0-9_]*|[0-9]+");
     }
 
     private void rule(RowDefinition shape, Constraint constraint) {

@@ -71,7 +71,9 @@ final class RowDefinitionCompiler {
         var seen = new HashSet<String>();
         return syntax.marks().stream()
                 .filter(PropertyCompiler::isRule)
-                .filter(mark -> seen.add(mark.name().text()) || mark.name().text().equals("check"))
+                .filter(mark ->
+                        seen.add(mark.name().text())
+                                || AnnotationRules.REPEATABLE.contains(mark.name().text()))
                 .toList();
     }
 

@@ -6,8 +6,10 @@ import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
+import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
+import dev.hedgerow.search.IndexOptions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles rules to constraints without numbers, and finds the key. */
 final class RuleCompiler {
-    private static final Set<String> METRICS = Set.of("cosine", "l2", "dot");
+
     private static final int UNNUMBERED = 0;
 
     private final Problems problems;
@@ -115,26 +117,47 @@ final class RuleCompiler {
     }
 
     private void index(Mark mark, Columns read, List<Argument> rest) {
+        boolean isFullText =
+                rest.stream()
+                        .anyMatch(each ->
+                                each instanceof Argument.Named(Token at, _)
+                                        && at.text().equals(Constraint.Index.KIND));
+        List<String> known =
+                isFullText
+                        ? List.of(
+                                Constraint.Index.KIND, IndexOptions.ANALYZER, Constraint.Index.NAME)
+                        : columns.isVector(read)
+                                ? List.of(
+                                        IndexOptions.METRIC,
+                                        IndexOptions.M,
+                                        IndexOptions.EF_CONSTRUCTION,
+                                        Constraint.Index.NAME)
+                                : List.of();
         Map<String, Object> options = new LinkedHashMap<>();
         for (Argument argument : rest) {
-            boolean metric =
-                    argument instanceof Argument.Named named
-                            && named.at().text().equals("metric")
-                            && AnnotationRules.plain(named.value()) instanceof String word
-                            && METRICS.contains(word)
-                            && columns.isVector(read);
-            if (!metric) {
+            if (!(argument instanceof Argument.Named(Token at, Argument value))
+                    || !known.contains(at.text())
+                    || options.put(at.text(), String.valueOf(AnnotationRules.plain(value)))
+                            != null) {
                 problems.report(
                         argument.at(),
                         "an index has no such option",
-                        columns.isVector(read) ? "there is: metric: cosine, l2 or dot" : "");
+                        known.isEmpty()
+                                ? "for words, write @index(text)"
+                                : "it takes each of these once: " + String.join(", ", known));
                 return;
             }
-            Object word = AnnotationRules.plain(((Argument.Named) argument).value());
-            options.put("metric", String.valueOf(word));
+            SearchDeclarations.problem(at.text(), String.valueOf(options.get(at.text())))
+                    .ifPresent(problem -> problems.report(at, problem));
         }
-        if (columns.isVector(read) || columns.isIndexable(mark, read)) {
-            add(mark, new Constraint.Index(UNNUMBERED, read, options));
+        Map<String, Object> sorted = new LinkedHashMap<>();
+        known.stream()
+                .filter(options::containsKey)
+                .forEach(name -> sorted.put(name, options.get(name)));
+        if (isFullText
+                ? columns.isText(mark, read)
+                : columns.isVector(read) || columns.isIndexable(mark, read)) {
+            add(mark, new Constraint.Index(UNNUMBERED, read, sorted));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.value.TupleConverter;
+import dev.hedgerow.search.IndexOptions;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +81,14 @@ public final class SchemaCodec {
                             rule.kind().name(),
                             rule.label(),
                             Tuple.ofAll(rule.properties()),
-                            rule.argument()));
+                            rule.argument(),
+                            Tuple.ofAll(
+                                    rule.options().settings().entrySet().stream()
+                                            .flatMap(setting ->
+                                                    Stream.of(setting.getKey(), setting.getValue()))
+                                            .toList()),
+                            Tuple.ofAll(rule.options().otherLabels()),
+                            Tuple.ofAll(rule.options().filters())));
         }
         return Tuple.ofAll(elements);
     }
@@ -97,9 +106,19 @@ public final class SchemaCodec {
                                     isOfNodes,
                                     rule.string(3),
                                     strings(rule.tuple(4)),
-                                    rule.string(5))));
+                                    rule.string(5),
+                                    options(rule))));
         }
         return SystemTypes.shape(isOfNodes, constraints, (int) stored.number(0));
+    }
+
+    private static IndexOptions options(Tuple rule) {
+        List<String> pairs = strings(rule.tuple(6));
+        var settings = new HashMap<String, String>();
+        for (int i = 0; i < pairs.size(); i += 2) {
+            settings.put(pairs.get(i), pairs.get(i + 1));
+        }
+        return new IndexOptions(settings, strings(rule.tuple(7)), strings(rule.tuple(8)));
     }
 
     private static Tuple encode(EdgeType.Declaration declaration) {

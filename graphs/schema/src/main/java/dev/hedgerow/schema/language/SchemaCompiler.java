@@ -7,11 +7,13 @@ import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.Syntax.Declaration;
 import dev.hedgerow.schema.language.Syntax.EdgeSyntax;
 import dev.hedgerow.schema.language.Syntax.InterfaceSyntax;
@@ -115,7 +117,29 @@ public final class SchemaCompiler {
             }
         }
         checkQualifiedNames(distinct);
-        return new Schema(1, nextNumber, interfaceTypes, List.copyOf(nodes.values()), edges);
+        var schema = new Schema(1, nextNumber, interfaceTypes, List.copyOf(nodes.values()), edges);
+        if (problems.isEmpty()) {
+            checkIndexNames(schema, distinct);
+        }
+        return schema;
+    }
+
+    private void checkIndexNames(Schema schema, List<Declaration> declarations) {
+        var names = new HashSet<String>();
+        for (LabelRule index : SearchDeclarations.of(schema)) {
+            if (!names.add(index.name())) {
+                declarations.stream()
+                        .map(Declaration::name)
+                        .filter(name -> name.text().equals(index.label()))
+                        .limit(1)
+                        .forEach(at ->
+                                problems.report(
+                                        at,
+                                        "two different search indexes have the name '%s'"
+                                                .formatted(index.name()),
+                                        "give one another `name`, or both the same properties and options"));
+            }
+        }
     }
 
     private InterfaceType interfaceType(InterfaceSyntax syntax) {

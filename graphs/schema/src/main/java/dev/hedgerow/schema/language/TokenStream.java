@@ -34,6 +34,11 @@ final class TokenStream {
         return tokens.get(Math.min(at + ahead, tokens.size() - 1));
     }
 
+    /** The token that was read last. */
+    Token previous() {
+        return tokens.get(Math.max(0, at - 1));
+    }
+
     Token next() {
         Token token = peek();
         at = Math.min(at + 1, tokens.size() - 1);

@@ -320,6 +320,7 @@ public final class Node implements AutoCloseable {
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);
         models.close();
+        queries.search().close();
         fleet.close();
         store.close();
     }

@@ -284,5 +284,18 @@ final class NodeMeters implements AutoCloseable {
                         each -> (double) each.versionStatistics().derived())
                 .description("Versions that were derived from another one and the changed rows")
                 .register(meters);
+        Gauge.builder("hedgerow.search.memory", () -> queries.search().bytes())
+                .description("Bytes of search indexes in the heap, a part of the memory of queries")
+                .baseUnit("bytes")
+                .register(meters);
+        Gauge.builder("hedgerow.search.jobs", () -> queries.search().statistics().pending())
+                .description("Search indexes for which a segment is built, or waits to be")
+                .register(meters);
+        FunctionCounter.builder(
+                        "hedgerow.search.indexed",
+                        queries,
+                        each -> (double) each.search().statistics().indexed())
+                .description("Texts and vectors that were written to segments")
+                .register(meters);
     }
 }

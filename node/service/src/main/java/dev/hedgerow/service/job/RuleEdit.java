@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,25 +75,29 @@ public record RuleEdit(
                                                         type.property(name)
                                                                 .filter(each -> !each.nullable())
                                                                 .isPresent()));
-        List<LabelRule> same = rules.stream().filter(other -> isOnSame(rule, other)).toList();
+        List<LabelRule> same =
+                rules.stream()
+                        .filter(other -> isOnSame(rule, other) && !other.kind().isSearch())
+                        .toList();
         boolean isUnique = same.stream().anyMatch(other -> other.kind().isUnique());
         return switch (rule.kind()) {
             case RANGE_INDEX, TEXT_INDEX -> !same.isEmpty();
             case UNIQUENESS -> isUnique;
             case KEY -> isUnique && exists;
             case EXISTENCE -> exists;
+            case FULLTEXT_INDEX, VECTOR_INDEX -> rules.contains(rule);
             case POINT_INDEX, PROPERTY_TYPE, MERGE_POLICY -> false;
         };
     }
 
     private static boolean isOnSame(LabelRule one, LabelRule other) {
         return one.isOfNodes() == other.isOfNodes()
-                && one.label().equals(other.label())
+                && Set.copyOf(one.labels()).equals(Set.copyOf(other.labels()))
                 && one.properties().equals(other.properties());
     }
 
     private boolean add(LabelRule rule, List<LabelRule> rules) {
-        if (Stream.concat(Stream.of(rule.label()), rule.properties().stream())
+        if (Stream.concat(rule.labels().stream(), rule.properties().stream())
                 .anyMatch(each -> each.contains("\n"))) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
@@ -114,7 +119,7 @@ public record RuleEdit(
         LabelRule other = rival.get();
         boolean isSatisfied =
                 isIndex
-                        ? other.kind().hasIndex()
+                        ? other.kind().isIndex() || other.kind().isUnique()
                         : other.kind().isConstraint()
                                 && (other.name().equals(name) || other.isEquivalent(rule));
         if (isOptional && isSatisfied) {

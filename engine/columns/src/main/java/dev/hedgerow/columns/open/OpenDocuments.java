@@ -1,0 +1,66 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.table.ColumnDocuments;
+import dev.hedgerow.search.IndexDefinition;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** The documents of an open graph. A block is named by the number of its chunk. */
+final class OpenDocuments extends ColumnDocuments {
+    private final OpenTable table;
+    private final OpenEntities covered;
+
+    OpenDocuments(IndexDefinition index, OpenGraph graph) {
+        super(index, graph);
+        table = graph.tables().table(index.isOfNodes());
+        covered = graph.entities(index.isOfNodes(), labels -> covers(index, labels));
+    }
+
+    @Override
+    public Object version() {
+        return table;
+    }
+
+    @Override
+    public long[] blocks() {
+        return IntStream.range(0, table.chunks())
+                .filter(chunk -> Arrays.stream(table.present(chunk)).anyMatch(covered::selects))
+                .asLongStream()
+                .toArray();
+    }
+
+    @Override
+    public List<Object> sources(long block) {
+        int chunk = (int) block;
+        var sources =
+                new ArrayList<>(
+                        List.of(
+                                table.fixed().codes().chunks().source(chunk),
+                                table.fixed().ids().chunks().source(chunk)));
+        for (String property : index.properties()) {
+            sources.add(
+                    table.properties()
+                            .columns()
+                            .getOrDefault(property, table.properties().rest())
+                            .source(chunk));
+        }
+        return sources;
+    }
+
+    @Override
+    public long[] entities(long block) {
+        long first = block << Chunk.SHIFT;
+        return LongStream.range(first, first + table.fixed().codes().chunk((int) block).length)
+                .filter(covered::contains)
+                .toArray();
+    }
+
+    @Override
+    public boolean contains(long entity) {
+        return table.exists(entity) && covered.contains(entity);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.search.Documents;
+import dev.hedgerow.search.IndexDefinition;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The documents of a search index, read from the columns of a version. A block is a chunk of rows.
+ */
+public abstract class ColumnDocuments implements Documents {
+    protected final IndexDefinition index;
+    private final GraphData graph;
+    private final List<GraphData.PropertyReader> readers;
+
+    protected ColumnDocuments(IndexDefinition index, GraphData graph) {
+        this.index = index;
+        this.graph = graph;
+        readers =
+                index.properties().stream()
+                        .map(name ->
+                                index.isOfNodes()
+                                        ? graph.nodeProperty(name)
+                                        : graph.relationshipProperty(name))
+                        .toList();
+    }
+
+    /** Whether an index covers entities with these labels, or this single type. */
+    public static boolean covers(IndexDefinition index, Set<String> labels) {
+        return index.labels().stream().anyMatch(labels::contains);
+    }
+
+    /** Adds all entities of an index to the read set of a graph that has one. */
+    public static void read(IndexDefinition index, GraphData graph) {
+        var _ =
+                (index.isOfNodes()
+                                ? graph.nodes(labels -> covers(index, labels))
+                                : graph.relationships(types -> covers(index, types)))
+                        .scan();
+    }
+
+    @Override
+    public final String id(long entity) {
+        return index.isOfNodes() ? graph.nodeId(entity) : graph.relationshipId(entity);
+    }
+
+    @Override
+    public int compare(long entity, long other) {
+        return id(entity).compareTo(id(other));
+    }
+
+    @Override
+    public final List<String> texts(long entity, int property) {
+        return switch (readers.get(property).get(entity)) {
+            case String text -> List.of(text);
+            case List<?> list when !(list instanceof OpenValues.Floats) ->
+                    list.stream().filter(String.class::isInstance).map(String.class::cast).toList();
+            case null, default -> List.of();
+        };
+    }
+
+    @Override
+    public final float @Nullable [] vector(long entity) {
+        Object value = readers.getFirst().get(entity);
+        return value instanceof OpenValues.Floats floats
+                ? floats.toFloats()
+                : VectorValue.coordinates(value);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.hedgerow.cypher.ast;
+
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.search.IndexOptions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Translates between the {@code indexConfig} of Neo4j and the settings of a search index. */
+public final class IndexConfig {
+    private static final String SIMILARITY = "vector.similarity_function";
+    private static final String EUCLIDEAN = "euclidean";
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "fulltext.analyzer",
+                    IndexOptions.ANALYZER,
+                    "vector.dimensions",
+                    IndexOptions.DIMENSIONS,
+                    SIMILARITY,
+                    IndexOptions.METRIC,
+                    "vector.hnsw.m",
+                    IndexOptions.M,
+                    "vector.hnsw.ef_construction",
+                    IndexOptions.EF_CONSTRUCTION);
+
+    /** Each allows results to be stale or less exact. Hedgerow makes no use of that permission. */
+    private static final List<String> PERMISSIONS =
+            List.of("fulltext.eventually_consistent", "vector.quantization.enabled");
+
+    private IndexConfig() {}
+
+    private static String prefix(SchemaRule rule) {
+        return rule.kind() == SchemaRule.Kind.VECTOR_INDEX ? "vector." : "fulltext.";
+    }
+
+    /** What {@code SHOW INDEXES} has for a search index. */
+    public static Map<String, Object> of(SchemaRule rule) {
+        var config = new TreeMap<String, Object>();
+        PERMISSIONS.forEach(name -> config.put(name, false));
+        SETTINGS.forEach((name, setting) -> {
+            String value = rule.options().setting(setting);
+            if (name.equals(SIMILARITY)) {
+                config.put(name, Keywords.upper(value.equals("l2") ? EUCLIDEAN : value));
+            } else if (!value.equals("0")) {
+                config.put(
+                        name,
+                        setting.equals(IndexOptions.ANALYZER)
+                                ? value
+                                : (Object) Long.valueOf(value));
+            }
+        });
+        config.keySet().removeIf(name -> !name.startsWith(prefix(rule)));
+        return config;
+    }
+
+    /** The options of a rule with the settings of an {@code OPTIONS} clause. */
+    static IndexOptions read(
+            SchemaRule rule,
+            Expression clause,
+            Map<String, ? extends @Nullable Object> parameters) {
+        IndexOptions options = rule.options();
+        for (Map.Entry<?, ?> option : map("OPTIONS", value(clause, parameters)).entrySet()) {
+            String name = Keywords.lower(String.valueOf(option.getKey()));
+            if (name.equals("indexconfig")) {
+                for (Map.Entry<?, ?> setting : map("indexConfig", option.getValue()).entrySet()) {
+                    options =
+                            with(
+                                    rule,
+                                    options,
+                                    Keywords.lower(String.valueOf(setting.getKey())),
+                                    setting.getValue());
+                }
+            } else if (!name.equals("indexprovider")
+                    || !rule.kind().provider().equals(option.getValue())) {
+                throw invalid(
+                        "it takes indexConfig, and the indexProvider '%s'"
+                                .formatted(rule.kind().provider()));
+            }
+        }
+        return options;
+    }
+
+    private static IndexOptions with(
+            SchemaRule rule, IndexOptions options, String name, @Nullable Object value) {
+        String setting = SETTINGS.get(name);
+        if (!name.startsWith(prefix(rule)) || (setting == null && !PERMISSIONS.contains(name))) {
+            var known = new TreeSet<>(SETTINGS.keySet());
+            known.addAll(PERMISSIONS);
+            known.removeIf(each -> !each.startsWith(prefix(rule)));
+            throw invalid(
+                    "there is no setting '%.100s', only %s"
+                            .formatted(name, String.join(", ", known)));
+        }
+        if (setting == null) {
+            if (!(value instanceof Boolean)) {
+                throw invalid(name + " is true or false");
+            }
+            return options;
+        }
+        String text =
+                name.equals(SIMILARITY)
+                        ? Keywords.lower(String.valueOf(value))
+                        : String.valueOf(value);
+        try {
+            return options.with(setting, text.equals(EUCLIDEAN) ? "l2" : text);
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Map<?, ?> map(String name, @Nullable Object value) {
+        if (!(value instanceof Map<?, ?> map)) {
+            throw invalid(name + " is a map");
+        }
+        return map;
+    }
+
+    /** A command has no plan, so its options have only the forms that applications use. */
+    private static @Nullable Object value(
+            Expression expression, Map<String, ? extends @Nullable Object> parameters) {
+        return switch (expression) {
+            case Expression.Literal(Object value) -> value;
+            case Expression.Parameter(String name, Position at) -> {
+                if (!parameters.containsKey(name)) {
+                    throw CypherError.MISSING_PARAMETER.at(
+                            at, "The parameter $%s has no value.".formatted(name));
+                }
+                yield parameters.get(name);
+            }
+            case Expression.MapLiteral(Map<String, Expression> entries) -> {
+                var values = new LinkedHashMap<String, @Nullable Object>();
+                entries.forEach((name, entry) -> values.put(name, value(entry, parameters)));
+                yield values;
+            }
+            case Expression.FunctionCall call
+                    when call.name().equals("tointeger") && call.arguments().size() == 1 -> {
+                Object argument = value(call.arguments().getFirst(), parameters);
+                yield argument instanceof Number number ? (Object) number.longValue() : argument;
+            }
+            default -> throw invalid("write their values as literals or parameters");
+        };
+    }
+
+    private static RuntimeException invalid(String problem) {
+        return CypherError.INVALID_ARGUMENT_VALUE.at(
+                Position.START,
+                CypherError.Type.ARGUMENT,
+                "The options of the index are invalid: %s.".formatted(problem));
+    }
+}

@@ -1,0 +1,385 @@
+package dev.hedgerow.search.index;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.search.Documents;
+import dev.hedgerow.search.IndexDefinition;
+import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.search.segment.Mask;
+import dev.hedgerow.search.segment.Segment;
+import dev.hedgerow.search.segment.SegmentWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Opens indexes within a memory budget, and brings them up to the versions that are searched. */
+public final class Indexes {
+    private static final System.Logger LOG = System.getLogger(Indexes.class.getName());
+
+    /** Work that no search waits for is not tried again for so long after a failure. */
+    private static final Duration BACKOFF = Duration.ofMinutes(1);
+
+    private static final Duration TOUCH = Duration.ofHours(12);
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
+
+    private final SearchIndexes.Settings settings;
+    private final Clock clock;
+    private final Jobs jobs;
+    private final @Nullable IndexFolders folders;
+    private final LongAdder indexed = new LongAdder();
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The least recently used first. */
+    private final Map<Key, Entry> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The current epoch of each graph that has had an erasure. */
+    private final Map<String, Long> epochs = new HashMap<>();
+
+    private volatile long bytes;
+    private boolean isClosed;
+
+    /** Names an index. */
+    public record Key(String graph, long epoch, IndexDefinition definition) {}
+
+    private final class Entry {
+        private final Index index;
+        private final MergePolicy policy;
+
+        /** Null if its segments are in memory. */
+        private final @Nullable IndexFolders files;
+
+        private long counted;
+        private volatile boolean isLoaded;
+        private volatile Deadline backoff = clock.deadline(Duration.ZERO);
+        private volatile Deadline touch = backoff;
+
+        Entry(Key key, @Nullable IndexFolders files) {
+            this.index = new Index(key);
+            this.policy = MergePolicy.of(key.definition(), settings.segmentBytes());
+            this.files = files;
+        }
+    }
+
+    public Indexes(SearchIndexes.Settings settings, Clock clock, SearchIndexes.Workers workers) {
+        this.settings = settings;
+        this.clock = clock;
+        jobs = new Jobs(clock, workers);
+        folders = settings.folder().map(root -> new IndexFolders(root, clock)).orElse(null);
+    }
+
+    /**
+     * Runs a search on a version whose segments stay open meanwhile. A version of texts has no
+     * tail.
+     *
+     * @param awaitsAll if not null, it also waits for the work that only makes searches faster, and
+     *     for all work at most so long
+     */
+    public <T> T read(
+            Key key,
+            Documents documents,
+            ResourceAccount account,
+            @Nullable Duration awaitsAll,
+            Function<IndexVersion, T> search) {
+        Deadline until = awaitsAll == null ? null : clock.deadline(awaitsAll);
+        boolean wasDamaged = false;
+        while (true) {
+            account.checkpoint();
+            Entry entry = entry(key);
+            IndexVersion version = prepare(entry, documents, account, until);
+            if (version == null) {
+                continue;
+            }
+            List<Segment> held =
+                    version.segments().stream()
+                            .map(Mask::segment)
+                            .takeWhile(Segment::tryRetain)
+                            .toList();
+            try {
+                if (held.size() == version.segments().size()) {
+                    return search.apply(version);
+                }
+            } catch (UncheckedIOException | InternalError e) {
+                // a mapped file that is cut or cannot be read gives an InternalError
+                if (wasDamaged) {
+                    throw HedgerowException.causedBy(
+                            e,
+                            Failure.CORRUPT,
+                            "The search index on %s cannot be read. Check the disk of the node."
+                                    .formatted(key.definition().title()));
+                }
+                LOG.log(Level.WARNING, "The files of a search index are verified again", e);
+                wasDamaged = true;
+                close(key::equals);
+            } finally {
+                held.forEach(Segment::release);
+            }
+        }
+    }
+
+    private Entry entry(Key key) {
+        return locked(() -> {
+            if (isClosed) {
+                throw HedgerowException.of(Failure.CANCELLED, "The node is shutting down.");
+            }
+            boolean isOutdated = key.epoch() < epochs.getOrDefault(key.graph(), 0L);
+            return open.computeIfAbsent(
+                    key,
+                    _ ->
+                            new Entry(
+                                    key,
+                                    isOutdated || !key.definition().isDeclared() ? null : folders));
+        });
+    }
+
+    /** Null after it has waited for a job, and must begin again. */
+    private @Nullable IndexVersion prepare(
+            Entry entry, Documents documents, ResourceAccount account, @Nullable Deadline until) {
+        if (!load(entry, account)) {
+            return null;
+        }
+        Index.State state = entry.index.resolve(documents, account);
+        count(entry);
+        boolean hasTexts = entry.index.key().definition().content() instanceof IndexDefinition.Text;
+        if (hasTexts && entry.policy.hasLongTail(state.version())) {
+            jobs.await(submit(entry, documents, Jobs.Lane.URGENT), account, until);
+            return null;
+        }
+        if (hasTexts && state.version().tailWeight() > 0) {
+            state = entry.index.publish(state.with(withoutTail(entry, state, documents, account)));
+            count(entry);
+        }
+        if (entry.policy.hasWork(state.version(), state.shared())
+                && (until != null || entry.backoff.passed(clock))) {
+            Jobs.Job job = submit(entry, documents, Jobs.Lane.IDLE);
+            if (until != null) {
+                jobs.await(job, account, until);
+                return null;
+            }
+        }
+        return state.version();
+    }
+
+    /** Returns whether the files were open before. */
+    private boolean load(Entry entry, ResourceAccount account) {
+        IndexFolders files = entry.files;
+        Key key = entry.index.key();
+        if (files == null) {
+            return true;
+        }
+        if (entry.touch.passed(clock)) {
+            entry.touch = clock.deadline(TOUCH);
+            files.touch(key);
+        }
+        if (entry.isLoaded || !Files.isDirectory(files.of(key))) {
+            entry.isLoaded = true;
+            return true;
+        }
+        var job =
+                new Jobs.Job(
+                        entry.index,
+                        Jobs.Lane.URGENT,
+                        own -> {
+                            if (!entry.isLoaded) {
+                                entry.index.add(files.load(key, own)).forEach(Segment::release);
+                                entry.isLoaded = true;
+                            }
+                        },
+                        () -> {});
+        jobs.await(jobs.submit(job), account, null);
+        return false;
+    }
+
+    /**
+     * Indexes a short tail in memory. Only the versions that are derived from this one get the
+     * segment.
+     */
+    private IndexVersion withoutTail(
+            Entry entry, Index.State state, Documents documents, ResourceAccount account) {
+        List<Mask> absorbed = entry.policy.absorbedByTail(state.version(), state.shared());
+        long[] entities =
+                LongStream.concat(
+                                absorbed.stream().flatMapToLong(Mask::entities),
+                                state.version().tail())
+                        .toArray();
+        long weight =
+                state.version().tailWeight() + absorbed.stream().mapToLong(Mask::weight).sum();
+        Segment segment =
+                write(entry, documents, new MergePolicy.Plan(entities, weight), null, account);
+        return state.version().with(segment, entities, absorbed);
+    }
+
+    /** A job builds one segment, so that indexes take turns. Then it asks for the next one. */
+    private Jobs.Job submit(Entry entry, Documents documents, Jobs.Lane lane) {
+        var next = new Jobs.Lane[1];
+        return jobs.submit(
+                new Jobs.Job(
+                        entry.index,
+                        lane,
+                        account -> next[0] = build(entry, documents, account).orElse(null),
+                        () ->
+                                Optional.ofNullable(next[0])
+                                        .ifPresent(again -> submit(entry, documents, again))));
+    }
+
+    /** Returns the lane of the work that is left for the version. */
+    private Optional<Jobs.Lane> build(Entry entry, Documents documents, ResourceAccount account) {
+        Index.State state = entry.index.resolve(documents, account);
+        Optional<MergePolicy.Plan> plan = entry.policy.plan(state.version(), state.shared());
+        if (plan.isEmpty()) {
+            return Optional.empty();
+        }
+        entry.backoff = clock.deadline(BACKOFF);
+        for (Segment garbage :
+                entry.index.add(
+                        List.of(write(entry, documents, plan.get(), entry.files, account)))) {
+            garbage.release();
+            Optional.ofNullable(garbage.folder()).ifPresent(IndexFolders::delete);
+        }
+        account.checkpoint();
+        state = entry.index.resolve(documents, account);
+        count(entry);
+        entry.backoff = clock.deadline(Duration.ZERO);
+        boolean isUrgent =
+                entry.index.key().definition().content() instanceof IndexDefinition.Text
+                        && entry.policy.hasLongTail(state.version());
+        return entry.policy.hasWork(state.version(), state.shared())
+                ? Optional.of(isUrgent ? Jobs.Lane.URGENT : Jobs.Lane.IDLE)
+                : Optional.empty();
+    }
+
+    private Segment write(
+            Entry entry,
+            Documents documents,
+            MergePolicy.Plan plan,
+            @Nullable IndexFolders files,
+            ResourceAccount account) {
+        Key key = entry.index.key();
+        long buffer = plan.weight() + plan.weight() / 4;
+        account.reserve(buffer);
+        Path folder = null;
+        try {
+            folder = files == null ? null : files.create(key);
+            Segment segment =
+                    SegmentWriter.write(
+                            key.definition(), documents, plan.entities(), folder, account);
+            indexed.add(segment.size());
+            folder = null;
+            return segment;
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e,
+                    "The search index on %s was not written".formatted(key.definition().title()));
+        } finally {
+            account.release(buffer);
+            Optional.ofNullable(folder).ifPresent(IndexFolders::delete);
+        }
+    }
+
+    /** Updates the sum of the memory, and closes other indexes until it fits. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock, and read without it
+    private void count(Entry entry) {
+        long own = entry.index.bytes();
+        if (own > settings.bytes()) {
+            close(entry.index.key()::equals);
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The search index on %s needs more than %,d MiB of memory. %s the setting 'query-memory'."
+                            .formatted(
+                                    entry.index.key().definition().title(),
+                                    settings.bytes() >> 20,
+                                    entry.index.key().definition().isDeclared()
+                                            ? "Raise"
+                                            : "Declare it in the schema, or raise"));
+        }
+        var _ =
+                locked(() -> {
+                    if (!entry.index.isClosed()) {
+                        bytes += own - entry.counted;
+                        entry.counted = own;
+                    }
+                    for (var all = open.values().iterator();
+                            bytes > settings.bytes() && all.hasNext(); ) {
+                        Entry other = all.next();
+                        if (!other.equals(entry) && !jobs.has(other.index)) {
+                            all.remove();
+                            close(other);
+                        }
+                    }
+                    return true;
+                });
+    }
+
+    /** Needs the lock. */
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    private void close(Entry entry) {
+        bytes -= entry.counted;
+        entry.index.close();
+    }
+
+    private void close(Predicate<Key> condition) {
+        var _ =
+                locked(() -> {
+                    open.values().stream()
+                            .filter(entry -> condition.test(entry.index.key()))
+                            .forEach(this::close);
+                    return open.keySet().removeIf(condition);
+                });
+    }
+
+    /** See {@link SearchIndexes#purge}. */
+    public boolean drop(String graph, long epoch) {
+        if (epoch > 0) {
+            var _ = locked(() -> epochs.merge(graph, epoch, Math::max));
+        }
+        close(key -> key.graph().equals(graph));
+        boolean isIdle = !jobs.isRunning(key -> key.graph().equals(graph) && key.epoch() < epoch);
+        return (folders == null || folders.delete(graph)) && isIdle;
+    }
+
+    public void sweep(Predicate<String> exists) {
+        if (folders != null) {
+            folders.sweep(exists);
+        }
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    public SearchIndexes.Statistics statistics() {
+        return new SearchIndexes.Statistics(locked(open::size), jobs.size(), indexed.sum());
+    }
+
+    public void close() {
+        var _ = locked(() -> isClosed = true);
+        close(_ -> true);
+        jobs.drain(CLOSE_MAX);
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

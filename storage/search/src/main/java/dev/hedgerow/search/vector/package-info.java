@@ -1,0 +1,5 @@
+/** Exact and approximate search of nearest neighbours. */
+@NullMarked
+package dev.hedgerow.search.vector;
+
+import org.jspecify.annotations.NullMarked;
