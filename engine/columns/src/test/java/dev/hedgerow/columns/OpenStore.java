@@ -95,11 +95,11 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
     /** Gives a branch other rules. */
     public void migrate(String branch, String rules) {
         migrateTo(branch, Schemas.OPEN + rules);
-}
+    }
 
-/** Gives a branch another schema, which can also be typed. */
-public void migrateTo(String branch, String text) {
-Schema schema = Schemas.parse("open.pg", text);
+    /** Gives a branch another schema, which can also be typed. */
+    public void migrateTo(String branch, String text) {
+        Schema schema = Schemas.parse("open.pg", text);
         SchemaMigrationResult begun =
                 store.transact(
                         tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));

@@ -77,7 +77,7 @@ final class BoundariesTest {
     static final ArchRule ONNX_RUNTIME_AND_TOKENIZERS_ARE_KNOWN_TO_THE_EMBEDDINGS =
             onlyIn("ai..", "dev.hedgerow.embeddings..");
 
-@ArchTest
+    @ArchTest
     static final ArchRule LUCENE_IS_KNOWN_TO_SEARCH =
             onlyIn("org.apache.lucene..", "dev.hedgerow.search..");
 

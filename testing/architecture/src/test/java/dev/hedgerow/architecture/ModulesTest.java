@@ -44,7 +44,7 @@ final class ModulesTest {
                     Map.entry(
                             "columns",
                             Set.of("kernel", "files", "schema", "graph", "cypher", "search")),
-Map.entry("embeddings", Set.of("kernel")),
+                    Map.entry("embeddings", Set.of("kernel")),
                     Map.entry(
                             "query",
                             Set.of(
