@@ -88,6 +88,7 @@ class Graph:
         min_commit: str | None = None,
         message: str | None = None,
         key: str | None = None,
+        wait_for_vectors: bool = False,
     ) -> Result:
         """Runs a Cypher query and reads all rows. It can read or change the graph.
 
@@ -101,12 +102,14 @@ class Graph:
             min_commit: The query fails if its result cannot contain this commit.
             message: The message of the commit, if the query changes the graph.
             key: The idempotency key, if the query changes the graph.
+            wait_for_vectors: First waits until the vectors of ``@embed`` are computed.
         """
         options = {
             "maxRows": max_rows,
             "merge": merged_with,
             "minCommit": min_commit,
             "message": message,
+            "waitForVectors": wait_for_vectors or None,
         }
         call = self._query(cypher, parameters, at, timeout, options, key or new_key())
 

@@ -5,15 +5,22 @@ import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.columns.table.Tables;
+import dev.hedgerow.columns.table.VectorFill;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.SearchIndexes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +36,20 @@ public final class GraphVersion {
 
     /** The file with the values; null when they are all in memory. */
     private final @Nullable ChunkFile file;
+
+    /**
+     * Of this version or one from which it is derived; null before its computed vectors are filled
+     * in.
+     */
+    private final @Nullable VectorFill fill;
+
+    /**
+     * The rows of a type that have a text, and no vector for it yet.
+     *
+     * @param texts of these rows; read lazily
+     */
+    public record MissingVectors(
+            EntityType type, ComputedVector property, long rows, Supplier<Stream<String>> texts) {}
 
     /**
      * The memory of a version. Counting takes time, so derived versions add an estimate.
@@ -47,12 +68,18 @@ public final class GraphVersion {
         this(lineage, tables, new Size(tables.bytes(), 0), file, indexes);
     }
 
-    GraphVersion(
+GraphVersion(Commit.Lineage lineage, Tables tables, Size size, @Nullable ChunkFile file, SearchIndexes.OfGraph indexes) {
+this(lineage, tables, size, file, indexes, null);
+}
+
+private GraphVersion(
             Commit.Lineage lineage,
             Tables tables,
             Size size,
             @Nullable ChunkFile file,
-            SearchIndexes.OfGraph indexes) {
+SearchIndexes.OfGraph indexes,
+            @Nullable VectorFill fill) {
+        this.fill = fill;
         this.file = file;
         this.indexes = indexes;
         this.lineage = lineage;
@@ -65,7 +92,39 @@ public final class GraphVersion {
      * A private version with uncommitted changes. It is not cached, and none is derived from it.
      */
     GraphVersion with(Tables changed) {
-        return new GraphVersion(lineage, changed, size, file, indexes);
+        return new GraphVersion(lineage, changed, size, file, indexes, fill);
+    }
+
+    /** The same version with its own fill, or with the one that its fill begins from. */
+    GraphVersion withFill(@Nullable VectorFill next) {
+        return next == null ? this : new GraphVersion(lineage, tables, size, file, indexes, next);
+    }
+
+    @Nullable VectorFill fill() {
+        return fill;
+    }
+
+    /** The computed vectors that a committed version lacks. */
+    public List<MissingVectors> missingVectors() {
+        var all = new ArrayList<MissingVectors>();
+        Map<VectorFill.Slot, VectorFill.Gaps> columns = fill == null ? Map.of() : fill.gaps();
+        columns.forEach((slot, gaps) ->
+                schema().find(slot.type())
+                        .ifPresent(type -> {
+                            for (ComputedVector each : type.shape().computedVectors()) {
+                                if (each.vector().number() == slot.vector() && gaps.count() > 0) {
+                                    all.add(
+                                            new MissingVectors(
+                                                    type, each, gaps.count(), gaps::missingTexts));
+                                }
+                            }
+                        }));
+        return all;
+    }
+
+    /** Grows when an erasure changes the history of the graph. */
+    public long epoch() {
+        return lineage.epoch();
     }
 
     /** The newest commit that it contains. */

@@ -53,6 +53,7 @@ public final class GraphVersions {
     private final long budget;
     private final VersionReader reader;
     private final SearchIndexes search;
+    private final VersionVectors vectors;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition done = lock.newCondition();
     private final MergedVersions merged = new MergedVersions();
@@ -69,20 +70,6 @@ public final class GraphVersions {
 
     private final LongAdder scans = new LongAdder();
     private final LongAdder derivations = new LongAdder();
-
-    /**
-     * A version that is wanted.
-     *
-     * @param asHead whether it is the head of the branch that made its commit, so that a later one
-     *     will do
-     */
-    private record Target(Graph graph, GraphView view, boolean asHead) {
-        VersionTask task() {
-            return asHead
-                    ? new VersionTask.Head(graph.id(), view.lineage().tip().branch())
-                    : new VersionTask.AtCommit(graph.id(), view.lineage().commit());
-        }
-    }
 
     /** A version, and the cost of deriving a target from it. */
     private record Base(GraphVersion version, long cost) {}
@@ -125,6 +112,11 @@ public final class GraphVersions {
         this.search = search;
         this.cache = new VersionCache(budget, search::bytes);
         this.reader = reader;
+        this.vectors = new VersionVectors(reader);
+    }
+
+    public VersionVectors vectors() {
+        return vectors;
     }
 
     /**
@@ -141,25 +133,46 @@ public final class GraphVersions {
     public GraphVersion get(
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
         try (GraphView view = graph.view(at)) {
-            boolean asHead =
-                    at instanceof ViewAddress.Head(String name)
-                            && name.equals(view.lineage().tip().name());
-            var target = new Target(graph, view, asHead);
-            VersionTask task = target.task();
-            while (true) {
-                Optional<GraphVersion> cached = cached(target);
-                if (cached.isPresent()) {
-                    return cached.get();
-                }
-                if (locked(() -> start(task, target))) {
-                    return produce(target, task, deadline, account);
-                }
-                var _ = account.offCpu(() -> await(() -> !running.containsKey(task), deadline));
-            }
+            var target = VersionTarget.of(graph, at, view);
+GraphVersion version = get(target, deadline, account);
+            return vectors.isCurrent(version, view)
+                    ? version
+                    : account.offCpu(() -> withVectors(target, at, version, deadline));
         }
     }
 
-    private boolean start(VersionTask task, Target target) {
+    private GraphVersion get(VersionTarget target, Deadline deadline, ResourceAccount account) {
+        VersionTask task = target.task();
+        while (true) {
+            Optional<GraphVersion> cached = cached(target);
+            if (cached.isPresent()) {
+                return cached.get();
+            }
+            if (locked(() -> start(task, target))) {
+                return produce(target, task, deadline, account);
+            }
+            var _ = account.offCpu(() -> await(() -> !running.containsKey(task), deadline));
+        }
+    }
+
+    private GraphVersion withVectors(
+            VersionTarget target, ViewAddress at, GraphVersion found, Deadline deadline) {
+        var task = new VersionTask.Vectors(target.graph().id());
+        var _ = await(() -> start(task, target), deadline);
+        try {
+            GraphVersion known = cached(target).orElse(found);
+            GraphVersion filled = vectors.filled(target.graph(), at, known, target.view());
+            underLock(() -> {
+                cache.replace(known, filled);
+afterEvictions();
+            });
+            return filled;
+        } finally {
+            end(task);
+        }
+    }
+
+    private boolean start(VersionTask task, VersionTarget target) {
         return running.putIfAbsent(task, target.view().lineage().epoch()) == null;
     }
 
@@ -175,7 +188,7 @@ public final class GraphVersions {
         return epoch >= known;
     }
 
-    private Optional<GraphVersion> cached(Target target) {
+    private Optional<GraphVersion> cached(VersionTarget target) {
         GraphId graph = target.graph().id();
         Commit.Lineage lineage = target.view().lineage();
         return locked(() -> {
@@ -191,7 +204,7 @@ public final class GraphVersions {
 
     /** Ends the task before it waits for a CPU slot, because other queries wait for the task. */
     private GraphVersion produce(
-            Target target, VersionTask task, Deadline deadline, ResourceAccount account) {
+            VersionTarget target, VersionTask task, Deadline deadline, ResourceAccount account) {
         Optional<GraphVersion> quick;
         try {
             quick = cached(target).or(() -> derived(target, VersionCache.CHEAP));
@@ -212,7 +225,7 @@ public final class GraphVersions {
         });
     }
 
-    private GraphVersion slowly(Target target, Deadline deadline) {
+    private GraphVersion slowly(VersionTarget target, Deadline deadline) {
         var task = new VersionTask.Slow(target.graph().id());
         var _ = await(() -> start(task, target), deadline);
         try {
@@ -236,12 +249,12 @@ public final class GraphVersions {
     }
 
     /** Empty if no cached version is near enough. */
-    private Optional<GraphVersion> derived(Target target, long costMax) {
+    private Optional<GraphVersion> derived(VersionTarget target, long costMax) {
         return nearest(target, costMax)
                 .flatMap(base -> derive(target, throughFork(target, base, costMax)));
     }
 
-    private Optional<Base> nearest(Target target, long costMax) {
+    private Optional<Base> nearest(VersionTarget target, long costMax) {
         GraphId graph = target.graph().id();
         List<GraphVersion> candidates =
                 locked(() -> cache.neighbours(graph, target.view().lineage()));
@@ -263,13 +276,13 @@ public final class GraphVersions {
     /**
      * The fork point of the target's branch, if the path from the base passes it; else the base.
      */
-    private Base throughFork(Target target, Base base, long costMax) {
+    private Base throughFork(VersionTarget target, Base base, long costMax) {
         Commit.Lineage lineage = target.view().lineage();
         if (base.version().lineage().follows(lineage.tip().branch())) {
             return base;
         }
         try (GraphView fork = target.view().forkPoint()) {
-            var step = new Target(target.graph(), fork, false);
+            var step = new VersionTarget(target.graph(), fork, false);
             return cached(step)
                     .or(() -> derive(step, base))
                     .flatMap(version ->
@@ -280,14 +293,15 @@ public final class GraphVersions {
         }
     }
 
-    private Optional<GraphVersion> derive(Target target, Base base) {
+    private Optional<GraphVersion> derive(VersionTarget target, Base base) {
         Optional<GraphVersion> derived =
                 reader.derive(target.graph(), base.version(), target.view());
         derived.ifPresent(_ -> derivations.increment());
-        return derived.map(version -> add(target, version, base.cost()));
+        return derived.map(
+                version -> add(target, version.withFill(base.version().fill()), base.cost()));
     }
 
-    private Optional<GraphVersion> fromFile(Target target, long costMax) {
+    private Optional<GraphVersion> fromFile(VersionTarget target, long costMax) {
         return reader.saved(target.graph(), target.view(), costMax)
                 .flatMap(version -> {
                     GraphVersion saved =
@@ -311,7 +325,7 @@ public final class GraphVersions {
      * Few scans run at a time, because their memory is not in the budget yet. Small ones have their
      * own queue.
      */
-    private GraphVersion scan(Target target, Deadline deadline) {
+    private GraphVersion scan(VersionTarget target, Deadline deadline) {
         Semaphore permits =
                 TableBuilder.estimate(target.view()) > budget / SMALL_SHARE
                         ? largeScans
@@ -326,7 +340,7 @@ public final class GraphVersions {
         }
     }
 
-    private GraphVersion add(Target target, GraphVersion version, long cost) {
+    private GraphVersion add(VersionTarget target, GraphVersion version, long cost) {
         return add(target.graph().id(), version, cost, target.asHead());
     }
 
@@ -336,11 +350,15 @@ public final class GraphVersions {
                 return version;
             }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
-            reader.keepChunks(budget - cache.bytes() - search.bytes());
-            merged.retain(cache::contains);
-            return cached;
-        });
-    }
+            afterEvictions();
+return cached;
+});
+}
+
+private void afterEvictions() {
+reader.keepChunks(budget - cache.bytes() - search.bytes());
+merged.retain(cache::contains);
+}
 
     /**
      * Makes the private version of a transaction the head of its branch, so that the next query
@@ -362,7 +380,7 @@ public final class GraphVersions {
             if (next) {
                 GraphVersion version =
                         reader.changed(graph, own, view.lineage(), own.tables(), rows);
-                var _ = add(graph.id(), version, 1 + rows, true);
+                var _ = add(graph.id(), version.withFill(own.fill()), 1 + rows, true);
             }
         } catch (HedgerowException e) {
             // the commit has succeeded, and the next query derives the version
@@ -389,17 +407,13 @@ public final class GraphVersions {
         if (known.isPresent()) {
             return known.get();
         }
-        var result = MergedVersion.of(graph, base, request, () -> check(deadline));
+        MergedVersion result =
+                vectors.filled(
+                        graph,
+                        request.into(),
+                        MergedVersion.of(graph, base, request, clock, deadline));
         merged.put(graph.id(), request, result);
         return result;
-    }
-
-    private void check(Deadline deadline) {
-        if (deadline.passed(clock)) {
-            throw HedgerowException.of(
-                    Failure.DEADLINE_EXCEEDED,
-                    "The merge was not computed before the deadline. Try again.");
-        }
     }
 
     private <T> T locked(Supplier<T> work) {

@@ -8,6 +8,7 @@ import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.columns.open.WritableOpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
+import dev.hedgerow.columns.table.ComputedVectors;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.WritableTables;
@@ -33,7 +34,8 @@ final class Layouts {
     static Tables migrated(Tables tables, Schema schema) {
         return tables instanceof OpenTables open
                 ? open.migrated(schema)
-                : TableMigration.apply((GraphTables) tables, schema);
+                : TableMigration.apply(
+                        ComputedVectors.validIn((GraphTables) tables, schema), schema);
     }
 
     static GraphData readable(Tables tables, SearchIndexes.OfGraph indexes) {

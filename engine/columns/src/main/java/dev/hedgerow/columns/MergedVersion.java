@@ -7,6 +7,8 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.NodeType;
@@ -32,10 +34,10 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
      * Merges into a version of the target branch, so that this branch is read once.
      *
      * @param base of the target branch
-     * @param check is called again and again; it can end the work with an exception
      * @throws HedgerowException LIMIT_EXCEEDED for a merge that does not fit into one transaction
      */
-    static MergedVersion of(Graph graph, GraphVersion base, MergeRequest request, Runnable check) {
+    static MergedVersion of(
+            Graph graph, GraphVersion base, MergeRequest request, Clock clock, Deadline deadline) {
         MergePreview preview =
                 graph.previewMerge(request, base.commit())
                         .orElseThrow(() ->
@@ -48,7 +50,10 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
         if (preview.schema().version() != tables.schema().version()) {
             tables = Layouts.migrated(tables, unsaved(preview.schema()));
         }
-        var result = base.with(tables.with(attached(tables, preview.changes()), check));
+        var result =
+                base.with(
+                        tables.with(
+                                attached(tables, preview.changes()), () -> check(clock, deadline)));
         return new MergedVersion(base, result, preview);
     }
 
@@ -89,5 +94,13 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
                 schema.interfaces(),
                 schema.nodes(),
                 schema.edges());
+    }
+
+    private static void check(Clock clock, Deadline deadline) {
+        if (deadline.passed(clock)) {
+            throw HedgerowException.of(
+                    Failure.DEADLINE_EXCEEDED,
+                    "The merge was not computed before the deadline. Try again.");
+        }
     }
 }

@@ -39,7 +39,7 @@ public final class PrivateVersions {
                                 own.tables().with(changes, check),
                                 own.size(),
                                 own.file(),
-                                own.indexes()));
+                                own.indexes()).withFill(own.fill()));
     }
 
     /** Applies the changes of a transaction to a committed version. */

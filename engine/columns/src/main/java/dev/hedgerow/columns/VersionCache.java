@@ -202,6 +202,24 @@ final class VersionCache {
         return version;
     }
 
+    /**
+     * Caches a version with more computed vectors in place of another one of its commit, if that is
+     * still cached.
+     */
+    void replace(GraphVersion old, GraphVersion next) {
+        Entry known = charged.get(old);
+        if (known == null || !order.contains(known) || old.equals(next)) {
+            return;
+        }
+        Entry entry = charge(known.family.graph, next);
+        entry.cost = known.cost;
+        entry.shared = known.shared;
+        entry.family.newest.replace(entry.branch(), known, entry);
+        evict(known);
+        touch(entry);
+        evictOldest();
+    }
+
     private Entry charge(GraphId graph, GraphVersion version) {
         Entry entry = charged.get(version);
         if (entry == null) {

@@ -142,6 +142,11 @@ final class VersionReader {
         return search.of(graph.id().value(), lineage.epoch());
     }
 
+    /** A version of the same commit, with tables that need so many more bytes. */
+    GraphVersion grown(Graph graph, GraphVersion base, Tables tables, long bytes) {
+        return changed(graph, base, base.lineage(), tables, bytes / CHANGE_BYTES);
+    }
+
     private GraphVersion counted(
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables) {
         var version = version(graph, lineage, tables, base.file());

@@ -7,9 +7,23 @@ import org.jspecify.annotations.Nullable;
 /** An embedding: numbers of single precision. */
 public final class VectorValue {
     private final float[] elements;
+    private final long computedBy;
 
     public VectorValue(float[] elements) {
+        this(elements, 0);
+    }
+
+    public VectorValue(float[] elements, long computedBy) {
         this.elements = elements.clone();
+        this.computedBy = computedBy;
+    }
+
+    /**
+     * A fingerprint of the model, if a graph has computed this vector and no row stores it; else 0.
+     * Queries and {@link #equals} ignore it.
+     */
+    public long computedBy() {
+        return computedBy;
     }
 
     /** A copy of the coordinates of a vector or of a list of numbers; null for other values. */

@@ -25,6 +25,8 @@ import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.search.SearchIndexes;
+import dev.hedgerow.query.embedding.EmbedOperation;
+import dev.hedgerow.query.embedding.EmbeddingQueue;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +44,13 @@ public final class Queries {
     /** The operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;
 
+    /**
+     * The operation that computes vectors, and the kind of its target that has the id of the graph.
+     */
+    public static final String EMBED = EmbedOperation.KIND;
+
+    public static final String VECTORS = EmbedOperation.TARGET;
+
     private final Graphs graphs;
     private final Operations operations;
     private final GraphVersions versions;
@@ -49,6 +58,8 @@ public final class Queries {
     private final Releases releases;
     private final Warm warm;
     private final SearchIndexes search;
+    private final Models models;
+    private final EmbeddingQueue embeddings;
     private final RunningQueries running;
     private final SlowQueryLog slow;
     private final QueryExecutor executor;
@@ -114,13 +125,14 @@ public final class Queries {
         this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(clock, settings.slow());
-        Cypher.Embedder embedder =
-                (text, model, account) ->
-                        settings.models()
-                                .require(model)
-                                .embed(List.of(text), Model.Purpose.QUERY, account)
-                                .getFirst();
-        var cypher = new Cypher(environment, settings.csv(), embedder);
+        this.models = settings.models();
+        this.embeddings =
+                new EmbeddingQueue(
+                        new EmbedOperation.Context(
+                                graphs, versions, operations, models, scheduler, clock),
+                        environment.threads());
+        embeddings.start();
+        var cypher = new Cypher(environment, settings.csv(), this::embed);
         this.executor =
                 new QueryExecutor(
                         versions, releases, running, slow, scheduler, cypher, environment);
@@ -129,6 +141,35 @@ public final class Queries {
                         ranges.stream()
                                 .flatMap(keys -> Graphs.ownerOf(keys).stream())
                                 .allMatch(this::purge));
+    }
+
+    private float[] embed(String text, Optional<String> model, ResourceAccount account) {
+        return models.require(model).embed(List.of(text), Model.Purpose.QUERY, account).getFirst();
+    }
+
+    /** Whether the node has the embedding model with a name, or without one any model. */
+    public boolean hasModel(Optional<String> name) {
+        return models.find(name).isPresent();
+    }
+
+    /**
+     * Waits until what readers of an address see now has its computed vectors.
+     *
+     * @param needsModels whether to fail if the node does not have a model that is needed
+     * @return the address of exactly that state
+     * @throws HedgerowException the failure of the provider; DEADLINE_EXCEEDED
+     */
+    public ViewAddress awaitVectors(
+            Graph graph, ViewAddress at, Duration timeout, boolean needsModels) {
+        ViewAddress fixed;
+        try (GraphView view = releases.view(graph, at)) {
+            fixed = view.address();
+        }
+        GraphVersion version = embeddings.await(graph, fixed, clock.deadline(timeout));
+        if (needsModels) {
+            version.missingVectors().forEach(each -> models.require(each.property().model()));
+        }
+        return fixed;
     }
 
     private boolean purge(GraphId graph) {
@@ -155,7 +196,7 @@ public final class Queries {
 
     /** The operations of this module; the runner needs them. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(warm);
+        return List.of(warm, embeddings.operationType());
     }
 
     /** Deletes the snapshot files of graphs that were deleted while this node was down. */

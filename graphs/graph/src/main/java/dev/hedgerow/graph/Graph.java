@@ -144,7 +144,7 @@ public final class Graph {
      * @return the number of rows that this call added
      */
     public long fillIndexes(String branch, FillProgress progress) {
-        return indexBackfill.fill(branch, progress::at);
+        return graphContext.written(branch, indexBackfill.fill(branch, progress::at));
     }
 
     /** Receives the progress of an index backfill. An exception from it ends the call. */
@@ -172,7 +172,7 @@ public final class Graph {
      *     repeatedly changed the same rows
      */
     public WriteOutcome write(WriteRequest request) {
-        return writer.write(request);
+        return graphContext.written(request.branch(), writer.write(request));
     }
 
     /**
@@ -184,7 +184,7 @@ public final class Graph {
      *     is written
      */
     public WriteOutcome load(LoadRequest request) {
-        return loader.load(request);
+        return graphContext.written(request.branch(), loader.load(request));
     }
 
     /**
@@ -194,7 +194,7 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
      */
     public WriteOutcome commit(Statement.Write write) {
-        return loader.commit(write);
+        return graphContext.written(write.branch(), loader.commit(write));
     }
 
     /** The unique values of a new transaction. */
@@ -372,7 +372,7 @@ public final class Graph {
 
     /** The same as {@link #merge(MergeRequest, MergeRequest.Progress)} without progress reports. */
     public MergeOutcome merge(MergeRequest request) {
-        return merger.merge(request, _ -> {});
+        return merge(request, _ -> {});
     }
 
     /**
@@ -385,7 +385,7 @@ public final class Graph {
      *     large merge is written; TOKEN_REUSED; TRANSACTION_CONFLICT
      */
     public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {
-        return merger.merge(request, progress);
+        return graphContext.written(request.into(), merger.merge(request, progress));
     }
 
     /**
@@ -399,7 +399,7 @@ public final class Graph {
      *     LOCKED; TOKEN_REUSED
      */
     public WriteOutcome restore(MergeRequest.Restore request, MergeRequest.Progress progress) {
-        return restoration.restore(request, progress);
+        return graphContext.written(request.branch(), restoration.restore(request, progress));
     }
 
     /** Previews a restore. Writes nothing. */

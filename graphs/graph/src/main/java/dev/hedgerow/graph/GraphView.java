@@ -14,6 +14,7 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
@@ -23,6 +24,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.RowField;
 import dev.hedgerow.schema.RowProjector;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +147,29 @@ public final class GraphView implements AutoCloseable {
     /** The schema of the branch at this commit. */
     public Schema schema() {
         return rowMapper.schema();
+    }
+
+    /**
+     * The computed vector of a text. Vectors belong to no commit: a view has those that were stored
+     * when it was opened.
+     *
+     * @param model identifies the function from texts to vectors
+     */
+    public Optional<Vector> vector(String model, String text, int dimensions) {
+        return StoredVectors.find(open.now(), context.id(), model, text, dimensions);
+    }
+
+    /** Grows whenever computed vectors are stored; 0 if there never were any. */
+    public long vectorGeneration() {
+        return StoredVectors.generation(open.now(), context.id());
+    }
+
+    /**
+     * Accepts the {@link String#hashCode} of every text that got a vector after a generation, and
+     * perhaps others.
+     */
+    public IntPredicate embeddedSince(long generation) {
+        return StoredVectors.addedSince(open.now(), context.id(), generation);
     }
 
     /** The node, if it exists. Key values can be raw, as in a row. */

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
 import dev.hedgerow.graph.archive.StagedGraph;
 import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.erase.VectorSweep;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -14,6 +15,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.SchemaVersions;
+import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -22,6 +24,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -33,9 +36,12 @@ import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -49,6 +55,7 @@ public final class Graphs {
     private final Ids ids;
     private final LoadRequest.Limits loads;
     private final SchemaVersions schemas;
+    private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
@@ -212,7 +219,8 @@ public final class Graphs {
     }
 
     private GraphContext context(GraphId id) {
-        return new GraphContext(id, store, environment, schemas, loads);
+        return new GraphContext(
+                id, store, environment, schemas, loads, branch -> writes.accept(id, branch));
     }
 
     /**
@@ -377,7 +385,41 @@ public final class Graphs {
      * @param id unique in the graph, and chosen by the caller
      */
     public Erasure erasure(GraphId graph, String id) {
-        return new Erasure(new GraphContext(graph, store, environment, schemas, loads), id);
+        return new Erasure(context(graph), id);
+    }
+
+    /**
+     * Sets the listener that is told the graph and branch after each write, merge, restore and
+     * schema change on this node, whatever its outcome. It runs on the writer's thread, and must
+     * not block.
+     */
+    public void onWrite(BiConsumer<GraphId, String> listener) {
+        writes = listener;
+    }
+
+    /**
+     * Stores computed vectors, without a commit. {@link GraphView#vector} finds them.
+     *
+     * @param epoch of the view from which the texts were read
+     * @throws HedgerowException LOCKED if an erasure has run since then, because it can have
+     *     removed the texts
+     */
+    public void storeVectors(GraphId graph, long epoch, String model, Map<String, Vector> byText) {
+        store.transact(tx -> {
+            StoredVectors.store(tx, graph, epoch, model, byText);
+            return graph;
+        });
+    }
+
+    /**
+     * Erases the computed vectors of texts that no stored version of a row has. Can be repeated.
+     *
+     * @param progress receives the number of versions that were read
+     * @param waiting as in {@link Store.Versions}
+     * @return the number of erased vectors
+     */
+    public long sweepVectors(GraphId graph, LongConsumer progress, Consumer<String> waiting) {
+        return VectorSweep.run(context(graph), progress, waiting);
     }
 
     static Key graphKey(GraphId id) {

@@ -43,6 +43,9 @@
  * graph 'bh' name                            the row of a branch while its graph is deleted
  * graph 'ee'                                 counter: the epoch, which grows when old commits change
  * graph 'ef'                                 fencing token of erasures
+ * graph 'em' digest model                    computed vector of a text with this SHA-256: floats
+ * graph 'en'                                 generation: the number of stored batches of vectors
+ * graph 'el' generation                      hash codes of the texts of that batch
  * graph 'es' erasure                         what an erasure removes, until it ends
  * graph 'er' erasure kind                    counter: the versions that it has removed
  * graph 'g' name                             a tag: the row of a branch, then commit and message

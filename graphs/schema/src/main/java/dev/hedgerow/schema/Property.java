@@ -68,9 +68,23 @@ public record Property(
                 .orElse(MergePolicy.MANUAL);
     }
 
-    /** The text property from which this vector is computed. */
-    public Optional<String> embeds() {
-        return Annotation.text(annotations, Annotation.EMBED);
+    /**
+     * What {@code @embed} declares.
+     *
+     * @param source the name of the string property whose vector this is
+     * @param model empty for the default model of the node
+     */
+    public record Embedding(String source, Optional<String> model) {}
+
+    public Optional<Embedding> embedding() {
+        return annotations.stream()
+                .filter(each -> each.name().equals(Annotation.EMBED))
+                .findFirst()
+                .map(each ->
+                        new Embedding(
+                                each.argument().orElseThrow().toString(),
+                                Optional.ofNullable(each.options().get("model"))
+                                        .map(Object::toString)));
     }
 
     /** The text in the schema language: {@code age: I32?}. */

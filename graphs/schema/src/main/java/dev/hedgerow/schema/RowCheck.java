@@ -64,6 +64,10 @@ public final class RowCheck {
         return new RowCheck(type);
     }
 
+    public EntityType type() {
+        return type;
+    }
+
     /** Which part of a row is given. */
     public enum Mode {
         /** A complete row. A missing property gets its default or null, or is refused. */

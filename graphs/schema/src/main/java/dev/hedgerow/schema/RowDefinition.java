@@ -1,10 +1,12 @@
 package dev.hedgerow.schema;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -19,9 +21,26 @@ public final class RowDefinition {
     private final List<Property> key;
     private final List<Constraint> constraints;
     private final NextNumbers next;
+    private final List<ComputedVector> computedVectors;
     private final Map<Integer, Conversion> conversions;
     private final Map<String, Property> byName = new LinkedHashMap<>();
     private final Map<Integer, Property> byNumber = new LinkedHashMap<>();
+
+    /**
+     * An optional vector with {@code @embed}. The node computes it for the rows that have none.
+     *
+     * @param model empty for the default model of the node
+     */
+    public record ComputedVector(Property vector, Property source, Optional<String> model) {
+        public int dimensions() {
+            return ((ValueType.VectorOf) vector.type()).dimensions();
+        }
+
+        /** Whether the text differs between two states of a row. */
+        public boolean isOutdated(Map<Integer, Object> before, Map<Integer, Object> after) {
+            return !Objects.equals(before.get(source.number()), after.get(source.number()));
+        }
+    }
 
     /** The next free numbers for a property and a constraint. */
     public record NextNumbers(int property, int constraint) {
@@ -67,6 +86,7 @@ public final class RowDefinition {
         this.properties = List.copyOf(properties);
         this.constraints = List.copyOf(constraints);
         this.next = next;
+        this.computedVectors = computedVectors(properties);
         for (Property property : properties) {
             byName.put(property.name(), property);
             byNumber.put(property.number(), property);
@@ -139,5 +159,27 @@ public final class RowDefinition {
     /** The properties of a unique or index constraint, in order. */
     public List<Property> properties(Constraint.Columns columns) {
         return columns.properties().stream().map(this::property).toList();
+    }
+
+    private static List<ComputedVector> computedVectors(List<Property> properties) {
+        var found = new ArrayList<ComputedVector>();
+        for (Property vector : properties) {
+            Property.Embedding embedding = vector.embedding().orElse(null);
+            if (embedding != null
+                    && vector.nullable()
+                    && vector.type() instanceof ValueType.VectorOf) {
+                properties.stream()
+                        .filter(each ->
+                                each.name().equals(embedding.source())
+                                        && each.type() == ValueType.Scalar.STRING)
+                        .forEach(source ->
+                                found.add(new ComputedVector(vector, source, embedding.model())));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    public List<ComputedVector> computedVectors() {
+        return computedVectors;
     }
 }

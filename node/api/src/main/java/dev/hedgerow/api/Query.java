@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param merge a branch. The query sees the state of the branch {@code at} after a merge of this
  *     one, which is not stored.
  * @param id names the query, so that it can be cancelled
+ * @param waitForVectors whether the query first waits, at most for its timeout, until the vectors
+ *     of {@code @embed} are computed
  */
 public record Query(
         @Constraint(max = 65_536) String cypher,
@@ -27,7 +29,8 @@ public record Query(
         Optional<Boolean> readOnly,
         @Constraint(max = 4096) Optional<String> message,
         Optional<String> merge,
-        @Constraint(min = 1, max = 64) Optional<String> id) {
+        @Constraint(min = 1, max = 64) Optional<String> id,
+        Optional<Boolean> waitForVectors) {
 
     /** A query on the default branch, with the node's limits. */
     public static Query of(String cypher) {
@@ -50,6 +53,7 @@ public record Query(
         builder.message = message;
         builder.merge = merge;
         builder.id = id;
+        builder.waitForVectors = waitForVectors;
         return builder;
     }
 
@@ -65,6 +69,7 @@ public record Query(
         private Optional<String> message = Optional.empty();
         private Optional<String> merge = Optional.empty();
         private Optional<String> id = Optional.empty();
+        private Optional<Boolean> waitForVectors = Optional.empty();
 
         private Builder(String cypher) {
             this.cypher = cypher;
@@ -115,6 +120,11 @@ public record Query(
             return this;
         }
 
+        public Builder waitForVectors(boolean wait) {
+            this.waitForVectors = Optional.of(wait);
+            return this;
+        }
+
         public Query build() {
             return new Query(
                     cypher,
@@ -126,7 +136,8 @@ public record Query(
                     readOnly,
                     message,
                     merge,
-                    id);
+                    id,
+                    waitForVectors);
         }
     }
 

@@ -117,6 +117,21 @@ public final class CypherUseCases {
     }
 
     /**
+     * Waits until the texts that a query would read now have their computed vectors.
+     *
+     * @throws HedgerowException those of {@link Queries#awaitVectors}
+     */
+    public void awaitVectors(Principal principal, String graph, Request request) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Duration timeout = request.query().limits().timeout();
+        var _ = queries.awaitVectors(open, ViewAddress.parse(request.at()), timeout, true);
+        request.query()
+                .merged()
+                .ifPresent(from ->
+                        queries.awaitVectors(open, new ViewAddress.Head(from), timeout, true));
+    }
+
+    /**
      * What a session works on.
      *
      * @param name as the session calls it

@@ -28,6 +28,7 @@ import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Lists, watches and cancels operations. */
@@ -152,7 +153,7 @@ public final class OperationUseCases {
         }
         List<GraphId> graphs =
                 operation.targets().stream()
-                        .filter(target -> target.kind().equals("graph"))
+                        .filter(target -> Set.of("graph", Queries.VECTORS).contains(target.kind()))
                         .map(target -> new GraphId(target.id()))
                         .toList();
         return principal.scope().graphs().isEmpty()
@@ -207,7 +208,7 @@ public final class OperationUseCases {
             var _ =
                     authorizer.change(
                             principal, action, schema.get().graph(), schema.get().branch());
-        } else if (operation.kind().equals(Queries.WARM)) {
+        } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
         } else if (operation.kind().equals(applySchemaToGraphs.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);

@@ -221,12 +221,16 @@ public final class ReleaseUseCases {
                         });
     }
 
-    /** Reads the commit of a promotion into memory, and runs the checks on it. */
+    /**
+     * Reads the commit of a promotion into memory, waits for its vectors, and runs the checks on
+     * it.
+     */
     private Release.Version checked(Principal principal, Graph graph, Change change) {
         String branch = change.branch();
         Release.Version version =
                 queries.releases()
                         .prepare(graph, branch, change.commit(), clock.deadline(PREPARATION));
+        var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
         List<String> failed =
                 checks.failed(
                         principal,

@@ -66,7 +66,7 @@ public final class UseCases {
         var once = new IdempotentExecutor(parts.store(), parts.environment());
         removeGraph = new RemoveGraph(parts);
         erase = Erase.of(parts);
-        compactGraph = new CompactGraph(parts.store());
+        compactGraph = new CompactGraph(parts.store(), parts.graphs());
         deletion = new GraphDeletion(parts, removeGraph, erase);
         replaceInstance = ReplaceInstance.of(parts);
         var unfinished = new UnfinishedChange(parts.operations());

@@ -144,13 +144,15 @@ public final class Column {
         return stored == null ? null : type.typed(stored);
     }
 
-    /** The values of one row by the numbers of their properties, without nulls. */
+    /**
+     * The values of one row by the numbers of their properties, without nulls and computed vectors.
+     */
     static Map<Integer, Object> values(List<Property> properties, List<Column> columns, int row) {
         var values = new LinkedHashMap<Integer, Object>();
         for (int i = 0; i < columns.size(); i++) {
-            Object value = columns.get(i).typed(row);
-            if (value != null) {
-                values.put(properties.get(i).number(), value);
+            Object value = columns.get(i).stored(row);
+            if (value != null && !ComputedVectors.isComputed(value)) {
+                values.put(properties.get(i).number(), columns.get(i).type.typed(value));
             }
         }
         return values;

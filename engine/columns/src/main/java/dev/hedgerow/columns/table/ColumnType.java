@@ -60,6 +60,9 @@ public record ColumnType(ValueType type) {
 
     /** The form of a column's chunks in files. */
     ColumnFormat format(Dictionary dictionary) {
+        if (type instanceof ValueType.VectorOf) {
+            return new ColumnFormat(dictionary, ComputedVectors::encode, ComputedVectors::decode);
+        }
         return new ColumnFormat(
                 dictionary,
                 stored -> Values.encode(typed(stored)),

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All tables of one version of a typed graph.
@@ -42,6 +43,14 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
             }
         }
         throw new IllegalArgumentException("No edge type " + name);
+    }
+
+    /** The table of the node or edge type with this number. */
+    public EntityTable table(int type) {
+        return Stream.<EntityTable>concat(nodes.stream(), edges.stream())
+                .filter(each -> each.type().number() == type)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The row of a node in the table of its type, or -1. */

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,7 +88,7 @@ final class TableEditor {
             NodeTable oldSource, NodeTable oldTarget, NodeTable source, NodeTable target) {}
 
     private NodeTable nodes(NodeTable old, List<Change.OfNode> changes) {
-        var columns = new ColumnChanges(old.type().properties(), old.columns(), old.ids(), check);
+        var columns = new ColumnChanges(old.type().shape(), old.columns(), old.ids(), check);
         KeyIndex.Editor index = old.index().edit();
         Rows rows = old.rows();
         for (Change.OfNode change : changes) {
@@ -118,7 +119,7 @@ final class TableEditor {
     }
 
     private EdgeTable edges(EdgeTable old, List<Change.OfEdge> changes, Ends ends) {
-        var columns = new ColumnChanges(old.type().properties(), old.columns(), old.ids(), check);
+        var columns = new ColumnChanges(old.type().shape(), old.columns(), old.ids(), check);
         Adjacency.Editor outgoing = old.outgoing().edit();
         Adjacency.Editor incoming = old.incoming().edit();
         var sources = new TreeMap<Integer, Integer>();
@@ -192,6 +193,7 @@ final class TableEditor {
 
     /** The changed values of all columns of a table. */
     private static final class ColumnChanges {
+        private final RowDefinition shape;
         private final List<Property> properties;
         private final List<Column> old;
         private final @Nullable Column oldIds;
@@ -200,12 +202,10 @@ final class TableEditor {
         private final TreeMap<Integer, @Nullable Object> ids = new TreeMap<>();
 
         ColumnChanges(
-                List<Property> properties,
-                List<Column> old,
-                @Nullable Column oldIds,
-                Runnable check) {
+                RowDefinition shape, List<Column> old, @Nullable Column oldIds, Runnable check) {
             this.check = check;
-            this.properties = properties;
+            this.shape = shape;
+            this.properties = shape.properties();
             this.old = old;
             this.oldIds = oldIds;
             properties.forEach(_ -> changes.add(new TreeMap<>()));
@@ -218,13 +218,29 @@ final class TableEditor {
             for (int i = 0; i < old.size(); i++) {
                 Object typed = values.get(properties.get(i).number());
                 Object stored = typed == null ? null : old.get(i).type().stored(typed);
-                if (added || !Objects.equals(stored, old.get(i).stored(row))) {
+                if (added || isChanged(i, row, stored, values)) {
                     changes.get(i).put(row, stored);
                 }
             }
             if (added && oldIds != null) {
                 ids.put(row, key.getFirst());
             }
+        }
+
+        /** A computed vector stays while the row has its text, and no vector of its own. */
+        private boolean isChanged(
+                int column, int row, @Nullable Object stored, Map<Integer, Object> values) {
+            Object before = old.get(column).stored(row);
+            if (!ComputedVectors.isComputed(before)) {
+                return !Objects.equals(stored, before);
+            }
+            for (RowDefinition.ComputedVector each : shape.computedVectors()) {
+                if (stored == null && each.vector().number() == properties.get(column).number()) {
+                    Column texts = old.get(properties.indexOf(each.source()));
+                    return !Objects.equals(texts.stored(row), values.get(each.source().number()));
+                }
+            }
+            return true;
         }
 
         List<Column> columns() {

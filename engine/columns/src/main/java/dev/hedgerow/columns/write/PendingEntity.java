@@ -1,9 +1,12 @@
 package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.table.ColumnType;
+import dev.hedgerow.columns.table.ComputedVectors;
+import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +18,22 @@ final class PendingEntity {
     private final boolean created;
     private final Map<Integer, Object> values;
     private final boolean deleted;
+    private final Origin origin;
     private @Nullable Map<String, Object> visible;
+
+    /** The entity in the tables: its values, and its computed vectors as queries see them. */
+    private record Origin(Map<Integer, Object> values, Map<Integer, Object> vectors) {
+        static final Origin NONE = new Origin(Map.of(), Map.of());
+    }
 
     private PendingEntity(
             EntityKey key,
             EntityType type,
             boolean created,
             Map<Integer, Object> values,
-            boolean deleted) {
+            boolean deleted,
+            Origin origin) {
+        this.origin = origin;
         this.key = key;
         this.type = type;
         this.created = created;
@@ -32,20 +43,41 @@ final class PendingEntity {
 
     /** A new entity. */
     static PendingEntity created(EntityKey key, EntityType type, Map<Integer, Object> values) {
-        return new PendingEntity(key, type, true, values, false);
+        return new PendingEntity(key, type, true, values, false, Origin.NONE);
     }
 
     /** An entity of the tables. */
-    static PendingEntity stored(EntityKey key, EntityType type, Map<Integer, Object> values) {
-        return new PendingEntity(key, type, false, values, false);
+    static PendingEntity stored(
+            EntityKey key, Map<Integer, Object> values, EntityTable table, int row) {
+        return new PendingEntity(
+                key,
+                table.type(),
+                false,
+                values,
+                false,
+                new Origin(values, ComputedVectors.of(table, row)));
     }
 
+    /**
+     * A new text drops the vector that a writer gave for the old one, unless the statement has
+     * given a new one.
+     */
     PendingEntity with(Map<Integer, Object> changed) {
-        return new PendingEntity(key, type, created, changed, deleted);
+        Map<Integer, Object> next = changed;
+        for (ComputedVector each : type.shape().computedVectors()) {
+            int vector = each.vector().number();
+            // a vector that the statement has assigned is another object, also if it is equal
+            if (each.isOutdated(values, changed)
+                    && changed.get(vector) == origin.values().get(vector)) {
+                next = new LinkedHashMap<>(next);
+                next.remove(vector);
+            }
+        }
+        return new PendingEntity(key, type, created, next, deleted, origin);
     }
 
     PendingEntity withoutRow() {
-        return new PendingEntity(key, type, created, values, true);
+        return new PendingEntity(key, type, created, values, true, origin);
     }
 
     EntityKey key() {
@@ -79,6 +111,12 @@ final class PendingEntity {
                 Object value = values.get(property.number());
                 if (value != null) {
                     known.put(property.name(), new ColumnType(property.type()).visible(value));
+                }
+            }
+            for (ComputedVector each : type.shape().computedVectors()) {
+                Object computed = origin.vectors().get(each.vector().number());
+                if (computed != null && !each.isOutdated(origin.values(), values)) {
+                    known.putIfAbsent(each.vector().name(), computed);
                 }
             }
             visible = known;

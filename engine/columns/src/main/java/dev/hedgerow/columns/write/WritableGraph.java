@@ -146,7 +146,7 @@ public final class WritableGraph implements WritableTables {
         }
         NodeTable table = tables.nodes().get(TablesGraph.place(number));
         int row = TablesGraph.row(number);
-        var stored = PendingEntity.stored(table.identity(row), table.type(), table.values(row));
+        var stored = PendingEntity.stored(table.identity(row), table.values(row), table, row);
         return table.rows().exists(row) ? stored : stored.withoutRow();
     }
 
@@ -168,7 +168,7 @@ public final class WritableGraph implements WritableTables {
         EdgeTable table = tables.edges().get(TablesGraph.place(number));
         int row = TablesGraph.row(number);
         var stored =
-                PendingEntity.stored(tables.identity(table, row), table.type(), table.values(row));
+                PendingEntity.stored(tables.identity(table, row), table.values(row), table, row);
         return table.rows().exists(row) ? stored : stored.withoutRow();
     }
 

@@ -189,7 +189,8 @@ final class LoadWriter implements AutoCloseable {
         Map<Integer, @Nullable Object> given = type.decodePart(row.row());
         if (found.before().isPresent()) {
             byte[] before = found.before().get().value();
-            return row.whole(type.encode(TypedRow.over(type.decode(before), given)));
+            return row.whole(
+                    type.encode(TypedRow.updated(type.type().shape(), type.decode(before), given)));
         }
         return switch (type.check().complete(given, row.place())) {
             case RowCheck.Row(Map<Integer, @Nullable Object> values) ->

@@ -16,16 +16,28 @@ import dev.hedgerow.store.TransactionOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The shared dependencies of all components of one graph. */
+/**
+ * The shared dependencies of all components of one graph.
+ *
+ * @param writes is told the branch after each write
+ */
 public record GraphContext(
         GraphId id,
         Store store,
         Environment environment,
         SchemaVersions schemas,
-        LoadRequest.Limits loads) {
+        LoadRequest.Limits loads,
+        Consumer<String> writes) {
+    /** Reports a write that has ended, and returns its outcome. */
+    public <T> T written(String branch, T outcome) {
+        writes.accept(branch);
+        return outcome;
+    }
+
     public TransactionOptions options(Optional<IdempotencyKey> key) {
         return key.map(k ->
                         TransactionOptions.DEFAULT.withToken(

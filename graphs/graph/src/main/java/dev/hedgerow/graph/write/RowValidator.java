@@ -26,6 +26,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCheck.Mode;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -169,6 +170,12 @@ public final class RowValidator {
                             : !Objects.equals(value, before.get().get(property.number()));
             if (named) {
                 given.put(property.number(), value);
+            }
+        }
+        for (RowDefinition.ComputedVector each : type.type().shape().computedVectors()) {
+            // the statement has decided whether the vector stays with a new text
+            if (given.containsKey(each.source().number()) && before.isPresent()) {
+                given.put(each.vector().number(), after.orElseThrow().get(each.vector().number()));
             }
         }
         RowOperation operation =
@@ -409,7 +416,7 @@ public final class RowValidator {
             }
             return stored == null
                     ? whole(check, given, place, violations)
-                    : TypedRow.over(stored, given);
+                    : TypedRow.updated(check.type().shape(), stored, given);
         }
     }
 

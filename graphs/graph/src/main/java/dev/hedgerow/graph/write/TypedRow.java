@@ -4,6 +4,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.RowDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,21 @@ public record TypedRow(
                 values.put(number, value);
             }
         });
+        return values;
+    }
+
+    /**
+     * The same for a change of some properties. A new text without a new vector drops the vector of
+     * the old text.
+     */
+    public static Map<Integer, Object> updated(
+            RowDefinition type, Map<Integer, Object> stored, Map<Integer, @Nullable Object> given) {
+        Map<Integer, Object> values = over(stored, given);
+        for (RowDefinition.ComputedVector each : type.computedVectors()) {
+            if (each.isOutdated(stored, values) && !given.containsKey(each.vector().number())) {
+                values.remove(each.vector().number());
+            }
+        }
         return values;
     }
 }

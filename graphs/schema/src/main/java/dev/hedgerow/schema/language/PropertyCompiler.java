@@ -99,7 +99,18 @@ final class PropertyCompiler {
             List<PropertySyntax> siblings) {
         String argument = annotation.argument().map(Object::toString).orElse("");
         switch (annotation.name()) {
-            case "embed" -> embed(type, mark, argument, siblings);
+            case Annotation.EMBED -> {
+                embed(type, mark, argument, siblings);
+                if (!annotation.options().entrySet().stream()
+                        .allMatch(each ->
+                                each.getKey().equals("model")
+                                        && each.getValue() instanceof String)) {
+                    problems.report(
+                            mark.name(),
+                            "the only option of @embed is the name of a model",
+                            "write @embed(\"text\", model: \"name\")");
+                }
+            }
             case "merge" -> merge(type, mark, argument);
             case Annotation.CONVERT -> {
                 if (!annotation.options().isEmpty()) {

@@ -154,7 +154,8 @@ class SchemaTest {
         assertThat(person.instruction()).contains("Ask first");
         assertThat(property("Person", "tags").merge()).isEqualTo(MergePolicy.UNION);
         assertThat(property("Person", "age").merge()).isEqualTo(MergePolicy.MANUAL);
-        assertThat(property("Person", "bio").embeds()).contains("summary");
+        assertThat(property("Person", "bio").embedding())
+                .contains(new Property.Embedding("summary", Optional.empty()));
         assertThat(people().edge(6).description()).contains("Shares");
     }
 

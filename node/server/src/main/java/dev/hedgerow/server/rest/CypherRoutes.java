@@ -94,6 +94,9 @@ final class CypherRoutes {
         long begun = restContext.clock().nanos();
         String graph = RestContext.graph(call);
         CypherUseCases useCases = restContext.useCases().cypher();
+        if (body.waitForVectors().orElse(false)) {
+            useCases.awaitVectors(principal, graph, request);
+        }
         Optional<CypherUseCases.QueryRows> rows =
                 streamed ? useCases.stream(principal, graph, request) : Optional.empty();
         if (rows.isPresent()) {

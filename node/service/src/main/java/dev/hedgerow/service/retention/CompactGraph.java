@@ -17,8 +17,10 @@ public final class CompactGraph implements OperationType<CompactGraph.Request> {
     public static final String KIND = "compact-graph";
 
     private final Store store;
+    private final Graphs graphs;
 
-    public CompactGraph(Store store) {
+    public CompactGraph(Store store, Graphs graphs) {
+        this.graphs = graphs;
         this.store = store;
     }
 
@@ -58,11 +60,23 @@ public final class CompactGraph implements OperationType<CompactGraph.Request> {
                         Compacted.class,
                         () -> {
                             long before = versions.bytes(keys);
-                            List<InstanceId> skipped = versions.compact(keys, Erase.waiting(steps));
+                            List<InstanceId> skipped = compact(new GraphId(request.graph()), steps);
                             return new Compacted(
                                     before,
                                     versions.bytes(keys),
                                     skipped.stream().map(InstanceId::value).toList());
                         }));
+    }
+
+    /** Vectors become garbage only when the versions with their texts are gone. */
+    private List<InstanceId> compact(GraphId graph, Steps steps) {
+        List<InstanceId> skipped =
+                store.versions().compact(Graphs.keys(graph), Erase.waiting(steps));
+        long swept =
+                graphs.sweepVectors(
+                        graph, read -> steps.progress().at(read, "versions"), Erase.waiting(steps));
+        return swept == 0
+                ? skipped
+                : store.versions().compact(Graphs.keys(graph), Erase.waiting(steps));
     }
 }

@@ -216,6 +216,8 @@ public final class Erase implements OperationType<Erase.Request> {
                                     Removed.class,
                                     tx -> new Removed(erasure.finish(tx, actor, upTo)))
                             .versions());
+            removed.putAll(
+                    step(steps, "vectors", Removed.class, () -> sweep(graph, steps)).versions());
         }
         Lines members =
                 step(steps, "files", Lines.class, () -> new Lines(purge(graph, isWhole, steps)));
@@ -223,6 +225,17 @@ public final class Erase implements OperationType<Erase.Request> {
         steps.output(
                 new ErasureReport(
                         request.name(), request.subject(), removed, members.lines(), remaining));
+    }
+
+    /**
+     * It follows the new epoch of the graph, with which no vector of an erased text can be stored
+     * any more.
+     */
+    private Removed sweep(GraphId graph, Steps steps) {
+        long vectors =
+                graphs.sweepVectors(
+                        graph, read -> steps.progress().at(read, "versions"), waiting(steps));
+        return new Removed(vectors == 0 ? Map.of() : Map.of("computed vectors", vectors));
     }
 
     private void check(Erasure erasure, Steps steps) {

@@ -1,0 +1,114 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.VectorFill;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Fills the computed vectors of the store into versions. They arrive without commits, so a version
+ * of a commit is replaced by one with more vectors. Thread-safe.
+ */
+public final class VersionVectors {
+    private final VersionReader reader;
+    private volatile Function<Optional<String>, Optional<String>> models = _ -> Optional.empty();
+    private volatile BiConsumer<GraphId, ViewAddress> listener = (_, _) -> {};
+
+    VersionVectors(VersionReader reader) {
+        this.reader = reader;
+    }
+
+    /**
+     * Sets the models of the node, before the first version is read. Without them, versions have no
+     * computed vectors.
+     *
+     * @param ids gives the id of the model with a name, or of the default one; empty if the node
+     *     does not have it
+     * @param onMissing is told about each new version that lacks vectors; it must not block
+     */
+    public void use(
+            Function<Optional<String>, Optional<String>> ids,
+            BiConsumer<GraphId, ViewAddress> onMissing) {
+        models = ids;
+        listener = onMissing;
+    }
+
+    /** Whether any type has a vector that the node computes. */
+    public static boolean isNeeded(Schema schema) {
+        return hasAny(schema.nodes()) || hasAny(schema.edges());
+    }
+
+    private static boolean hasAny(List<? extends EntityType> types) {
+        for (EntityType type : types) {
+            if (!type.shape().computedVectors().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a version has every vector that a view has for its texts. */
+    @SuppressWarnings(
+            "ReferenceEquality") // equal tables of different versions would be compared value by
+                                 // value
+    boolean isCurrent(GraphVersion version, GraphView view) {
+        VectorFill fill = version.fill();
+        return fill == null
+                ? !isNeeded(version.schema())
+                : fill.tables() == version.tables()
+                        && (fill.gaps().isEmpty() || fill.generation() >= view.vectorGeneration());
+    }
+
+    /**
+     * The version with all vectors of the view. It moves to a file if they need too much memory.
+     */
+    GraphVersion filled(Graph graph, ViewAddress at, GraphVersion version, GraphView view) {
+        if (isCurrent(version, view)) {
+            return version;
+        }
+        GraphVersion filled =
+                filled(
+                        version,
+                        view,
+                        (base, fill) -> reader.grown(graph, base, fill.tables(), fill.bytes()));
+        if (!filled.missingVectors().isEmpty()) {
+            listener.accept(graph.id(), at instanceof ViewAddress.Head ? at : view.address());
+        }
+        return filled;
+    }
+
+    /** The same for the result of an uncommitted merge, which never moves to a file. */
+    MergedVersion filled(Graph graph, String into, MergedVersion merged) {
+        if (!isNeeded(merged.result().schema())) {
+            return merged;
+        }
+        try (GraphView view = graph.view(new ViewAddress.Head(into))) {
+            GraphVersion result =
+                    filled(merged.result(), view, (base, fill) -> base.with(fill.tables()));
+            return new MergedVersion(merged.base(), result, merged.preview());
+        }
+    }
+
+    private GraphVersion filled(
+            GraphVersion first,
+            GraphView view,
+            BiFunction<GraphVersion, VectorFill, GraphVersion> next) {
+        GraphVersion version = first;
+        VectorFill fill;
+        do {
+            fill = VectorFill.of((GraphTables) version.tables(), version.fill(), view, models);
+            GraphVersion grown = next.apply(version, fill);
+            version = grown.withFill(fill.in((GraphTables) grown.tables()));
+        } while (fill.isPartial());
+        return version;
+    }
+}

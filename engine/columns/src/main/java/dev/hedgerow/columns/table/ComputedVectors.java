@@ -1,0 +1,135 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition.ComputedVector;
+import dev.hedgerow.schema.Schema;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The vectors in a column that no row stores. Queries and indexes read them like any value. {@link
+ * VectorValue#computedBy} marks them, so that they never become part of a write.
+ */
+public final class ComputedVectors {
+    private ComputedVectors() {}
+
+    static boolean isComputed(@Nullable Object stored) {
+        return stored instanceof VectorValue vector && vector.computedBy() != 0;
+    }
+
+    /** Those of one row, by the numbers of their properties. */
+    public static Map<Integer, Object> of(EntityTable table, int row) {
+        if (table.type().shape().computedVectors().isEmpty()) {
+            return Map.of();
+        }
+        var found = new LinkedHashMap<Integer, Object>();
+        for (ComputedVector each : table.type().shape().computedVectors()) {
+            Object value = column(table, each.vector()).stored(row);
+            if (value != null && isComputed(value)) {
+                found.put(each.vector().number(), value);
+            }
+        }
+        return found;
+    }
+
+    static Column column(EntityTable table, Property property) {
+        return Objects.requireNonNull(table.column(property.name()));
+    }
+
+    /**
+     * The tables without the vectors that another schema computes from another text, or not at all.
+     */
+    public static GraphTables validIn(GraphTables tables, Schema next) {
+        return mapped(
+                tables,
+                (table, computed) -> {
+                    Column column = column(table, computed.vector());
+                    boolean stays =
+                            next.find(table.type().number()).stream()
+                                    .flatMap(type -> type.shape().computedVectors().stream())
+                                    .anyMatch(each ->
+                                            each.vector().number() == computed.vector().number()
+                                                    && each.source().number()
+                                                            == computed.source().number()
+                                                    && each.model().equals(computed.model()));
+                    var cleared = new TreeMap<Integer, @Nullable Object>();
+                    for (int row = 0; !stays && row < table.rows().size(); row++) {
+                        if (isComputed(column.stored(row))) {
+                            cleared.put(row, null);
+                        }
+                    }
+                    return cleared.isEmpty() ? column : column.with(cleared, () -> {});
+                });
+    }
+
+    /**
+     * The tables with a new column for each computed vector. A table whose columns stay is shared.
+     */
+    static GraphTables mapped(
+            GraphTables tables, BiFunction<EntityTable, ComputedVector, Column> change) {
+        var nodes = new ArrayList<NodeTable>();
+        for (NodeTable old : tables.nodes()) {
+            List<Column> columns = mapped(old, change);
+            nodes.add(
+                    columns.equals(old.columns())
+                            ? old
+                            : new NodeTable(
+                                    old.type(), old.rows(), columns, old.ids(), old.index()));
+        }
+        var edges = new ArrayList<EdgeTable>();
+        for (EdgeTable old : tables.edges()) {
+            List<Column> columns = mapped(old, change);
+            edges.add(
+                    columns.equals(old.columns())
+                            ? old
+                            : new EdgeTable(
+                                    old.type(),
+                                    old.rows(),
+                                    columns,
+                                    old.ids(),
+                                    old.sources(),
+                                    old.targets(),
+                                    old.outgoing(),
+                                    old.incoming()));
+        }
+        return new GraphTables(tables.schema(), nodes, edges);
+    }
+
+    private static List<Column> mapped(
+            EntityTable table, BiFunction<EntityTable, ComputedVector, Column> change) {
+        var columns = new ArrayList<>(table.columns());
+        for (ComputedVector each : table.type().shape().computedVectors()) {
+            columns.set(
+                    table.type().properties().indexOf(each.vector()), change.apply(table, each));
+        }
+        return columns;
+    }
+
+    /** Any vector in a file: its mark, and its floats. */
+    static byte[] encode(Object stored) {
+        var vector = (VectorValue) stored;
+        ByteBuffer bytes =
+                ByteBuffer.allocate(Long.BYTES + Float.BYTES * vector.dimensions())
+                        .putLong(vector.computedBy());
+        for (int i = 0; i < vector.dimensions(); i++) {
+            bytes.putFloat(vector.get(i));
+        }
+        return bytes.array();
+    }
+
+    static Object decode(byte[] encoded) {
+        ByteBuffer bytes = ByteBuffer.wrap(encoded);
+        long computedBy = bytes.getLong();
+        var elements = new float[bytes.remaining() / Float.BYTES];
+        bytes.asFloatBuffer().get(elements);
+        return new VectorValue(elements, computedBy);
+    }
+}

@@ -1,0 +1,306 @@
+package dev.hedgerow.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.embeddings.Models;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.OperationsRunner;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.Vector;
+import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.testsupport.EmbeddingServer;
+import dev.hedgerow.testsupport.TestStores;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A computed vector is that of the row's text in every version, and no row stores it. */
+@Timeout(240)
+final class ComputedVectorsTest {
+    private static final String SCHEMA =
+            """
+            node Note { id: I64 @key  title: String?  body: String?  views: I64?  v: Vector(6)? %s }
+            edge Cites: Note -> Note { title: String?  body: String?  v: Vector(6)? %<s }
+            """;
+    private static final List<String> BRANCHES = List.of("main", "a", "b");
+
+    private final Environment environment = Environment.system();
+    private final MemoryDisk disk = new MemoryDisk(environment.clock());
+    private final Store store = TestStores.open(disk, environment);
+    private final EmbeddingServer server = new EmbeddingServer();
+    private final Operations operations = new Operations(store, environment);
+    @TempDir Path folder;
+    private long budget = 16 << 20;
+    private String prefix = "";
+    private Models models = Models.NONE;
+    private @Nullable OperationsRunner runner;
+    private Graphs graphs = new Graphs(store, environment);
+    private Graph graph =
+            graphs.create(
+                    new CreateGraph(
+                            "default", "g", SCHEMA.formatted("@embed(\"body\")"), "g.pg", "ann"));
+    private Queries queries =
+            new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
+
+    /** Like a new process: nothing is in memory. */
+    private void restart() {
+        stop();
+        models =
+                Models.of(
+                        ModelSettings.parse(
+                                List.of(
+                                        server.model("m")
+                                                + (prefix.isEmpty()
+                                                        ? ""
+                                                        : ";text-prefix=" + prefix))),
+                        URI.create("http://hub.invalid"),
+                        folder,
+                        environment);
+        graphs = new Graphs(store, environment);
+        graph = graphs.open(graph.id());
+        queries =
+                new Queries(
+                        store,
+                        graphs,
+                        operations,
+                        new Queries.Settings(
+                                budget,
+                                Optional.of(folder),
+                                64 << 20,
+                                2,
+                                Duration.ofDays(1),
+                                Cypher.CsvSource.NONE,
+                                models),
+                        environment);
+        runner = new OperationsRunner(operations, queries.operationTypes(), 2, Failpoints.none());
+        runner.start(new Ids(environment).instance(), 1);
+    }
+
+    private void stop() {
+        if (runner != null) {
+            assertThat(runner.stop(Duration.ofMinutes(1))).isTrue();
+        }
+        models.close();
+    }
+
+    @AfterEach
+    void close() {
+        stop();
+        server.close();
+        store.close();
+    }
+
+    private List<List<@Nullable Object>> run(ViewAddress at, String cypher) {
+        var request =
+                new QueryRequest(
+                        cypher,
+                        Map.of(),
+                        Optional.empty(),
+                        QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofMinutes(1)));
+        return queries.run(
+                        graph,
+                        at,
+                        request,
+                        _ -> new WriteAccess.Author("ann", "test", Optional.empty()))
+                .rows();
+    }
+
+    private ViewAddress await(ViewAddress at) {
+        return queries.awaitVectors(graph, at, Duration.ofMinutes(1), true);
+    }
+
+    private void check(ViewAddress at, boolean isComplete) {
+        String source;
+        try (GraphView view = graph.view(at)) {
+            NodeType note = view.schema().node("Note").orElseThrow();
+            source =
+                    note.property("v")
+                            .orElseThrow()
+                            .embedding()
+                            .map(each -> "x." + each.source())
+                            .orElse("null");
+            int vector = note.property("v").orElseThrow().number();
+            view.nodes(note).forEach(node -> assertThat(node.values()).doesNotContainKey(vector));
+        }
+        String query =
+                "MATCH (x:Note) RETURN %s AS t, x.v AS v UNION ALL MATCH ()-[x]->() RETURN %<s AS t, x.v AS v"
+                        .formatted(source);
+        for (List<@Nullable Object> row : run(at, query)) {
+            if (!(row.get(0) instanceof String text) || text.isEmpty()) {
+                assertThat(row.get(1)).as("%s at %s", row, at).isNull();
+            } else if (isComplete || row.get(1) != null) {
+                assertThat(row.get(1))
+                        .as("%s at %s", text, at)
+                        .isEqualTo(new VectorValue(EmbeddingServer.vector(prefix + text)));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {16 << 20, 150_000})
+    void vectorsFollowTheirTextsThroughRandomHistories(long memory) {
+        var random = new Random(Seeds.next());
+        budget = memory;
+        restart();
+        run(
+                ViewAddress.MAIN,
+                "UNWIND range(0, 1100) AS i CREATE (:Note {id: i, title: 'i', body: left('aeiouaeiou', i % 11)})");
+        BRANCHES.subList(1, 3).forEach(name -> graph.createBranch(CreateBranch.of(name, "ann")));
+        var states = new ArrayList<ViewAddress>();
+        for (int step = 0; step < Scale.of(400); step++) {
+            String branch = BRANCHES.get(random.nextInt(BRANCHES.size()));
+            act(random, branch);
+            states.add(new ViewAddress.AtTimestamp(branch, graph.head(branch)));
+            ViewAddress at =
+                    random.nextInt(4) == 0
+                            ? states.get(random.nextInt(states.size()))
+                            : new ViewAddress.Head(branch);
+            check(at, false);
+            if (random.nextInt(3) == 0) {
+                var _ = await(at);
+                check(at, true);
+            }
+        }
+    }
+
+    private void act(Random random, String branch) {
+        var head = new ViewAddress.Head(branch);
+        int id = random.nextInt(4) + (random.nextBoolean() ? 0 : 1099);
+        String text =
+                random.nextInt(8) == 0
+                        ? "null"
+                        : "'%s%s'"
+                                .formatted(
+                                        "a".repeat(random.nextInt(9)),
+                                        "o".repeat(random.nextInt(9)));
+        switch (random.nextInt(14)) {
+            case 0 -> run(head, "MATCH (n:Note {id: %d}) DETACH DELETE n".formatted(id));
+            case 1, 2 ->
+                    run(
+                            head,
+                            "MATCH (n:Note {id: %d}) SET n.views = %d"
+                                    .formatted(id, random.nextInt()));
+            case 3 ->
+                    run(
+                            head,
+                            "MATCH (n:Note {id: %d}), (m:Note {id: 7}) MERGE (n)-[c:Cites]->(m) SET c.body = %s"
+                                    .formatted(id, text));
+            case 4, 5 -> {
+                String from = BRANCHES.get((BRANCHES.indexOf(branch) + 1) % BRANCHES.size());
+                // conflicts of texts, and of schemas, leave the branch as it is
+                ignoringRefusal(() -> graph.merge(MergeRequest.of(from, branch, "ann")));
+            }
+            case 6 -> {
+                List<Commit> log = graph.log(branch, Optional.empty(), 4);
+                var earlier =
+                        new ViewAddress.AtTimestamp(
+                                branch, log.get(Math.max(0, log.size() - 2)).id());
+                var _ = graph.restore(MergeRequest.Restore.of(branch, earlier, "ann"), _ -> {});
+            }
+            case 7 -> {
+                String mark =
+                        List.of(
+                                        "",
+                                        "@embed(\"title\")",
+                                        "@embed(\"body\")",
+                                        "@embed(\"body\", model: \"m\")")
+                                .get(random.nextInt(4));
+                var _ =
+                        store.transact(tx ->
+                                graph.changeSchema(
+                                        tx,
+                                        branch,
+                                        Schemas.parse("g.pg", SCHEMA.formatted(mark)),
+                                        Optional.empty(),
+                                        "ann"));
+            }
+            case 8 -> {
+                prefix = List.of("", "u").get(random.nextInt(2));
+                restart();
+            }
+            default -> run(head, "MERGE (n:Note {id: %d}) SET n.body = %s".formatted(id, text));
+        }
+    }
+
+    private static void ignoringRefusal(Runnable merge) {
+        try {
+            merge.run();
+        } catch (HedgerowException e) {
+            assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE);
+        }
+    }
+
+    @Test
+    void statementSeesAVectorOnlyWhileItsTextStays() {
+        restart();
+        run(ViewAddress.MAIN, "CREATE (:Note {id: 1, body: 'a'})");
+        var _ = await(ViewAddress.MAIN);
+        var vector = new VectorValue(EmbeddingServer.vector("a"));
+        assertThat(
+                        run(
+                                ViewAddress.MAIN,
+                                "MATCH (n:Note) SET n.views = 1 WITH n, n.v AS v MATCH (m:Note) RETURN v, m.v"))
+                .containsExactly(List.of(vector, vector));
+        assertThat(run(ViewAddress.MAIN, "MATCH (n:Note) SET n.body = 'e' RETURN n.v IS NULL"))
+                .containsExactly(List.of(true));
+    }
+
+    @Test
+    void givenVectorWinsUntilItsTextChanges() {
+        restart();
+        var given = new VectorValue(new float[] {9, 9, 9, 9, 9, 9});
+        String nines = "[9, 9, 9, 9, 9, 9]";
+        run(ViewAddress.MAIN, "CREATE (:Note {id: 1, body: 'a', v: %s})".formatted(nines));
+        for (String change : List.of("n.views = 1", "n.body = 'e', n.v = " + nines)) {
+            run(ViewAddress.MAIN, "MATCH (n:Note) SET " + change);
+            restart();
+            assertThat(run(await(ViewAddress.MAIN), "MATCH (n:Note) RETURN n.v"))
+                    .as(change)
+                    .containsExactly(List.of(given));
+        }
+        assertThat(server.texts()).isEmpty();
+        run(ViewAddress.MAIN, "MATCH (n:Note) SET n.body = 'i'");
+        check(await(ViewAddress.MAIN), true);
+    }
+
+    @Test
+    void vectorFromBeforeAnErasureIsNotStored() {
+        assertThatThrownBy(() ->
+                        graphs.storeVectors(
+                                graph.id(), -1, "m", Map.of("a", new Vector(new float[] {1}))))
+                .hasMessageContaining("erasure");
+    }
+}
