@@ -1154,6 +1154,8 @@ export interface Query {
     merge?: string;
     /** Names the query, so that it can be cancelled */
     id?: string;
+    /** Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed */
+    waitForVectors?: boolean;
 }
 
 /** What a query would return and need, found without running it. */

@@ -68,16 +68,21 @@ public final class GraphVersion {
         this(lineage, tables, new Size(tables.bytes(), 0), file, indexes);
     }
 
-GraphVersion(Commit.Lineage lineage, Tables tables, Size size, @Nullable ChunkFile file, SearchIndexes.OfGraph indexes) {
-this(lineage, tables, size, file, indexes, null);
-}
-
-private GraphVersion(
+    GraphVersion(
             Commit.Lineage lineage,
             Tables tables,
             Size size,
             @Nullable ChunkFile file,
-SearchIndexes.OfGraph indexes,
+            SearchIndexes.OfGraph indexes) {
+        this(lineage, tables, size, file, indexes, null);
+    }
+
+    private GraphVersion(
+            Commit.Lineage lineage,
+            Tables tables,
+            Size size,
+            @Nullable ChunkFile file,
+            SearchIndexes.OfGraph indexes,
             @Nullable VectorFill fill) {
         this.fill = fill;
         this.file = file;

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.VersionTarget.Base;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
@@ -19,7 +20,6 @@ import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -70,9 +70,6 @@ public final class GraphVersions {
 
     private final LongAdder scans = new LongAdder();
     private final LongAdder derivations = new LongAdder();
-
-    /** A version, and the cost of deriving a target from it. */
-    private record Base(GraphVersion version, long cost) {}
 
     /**
      * Versions that are only in memory. A graph that needs more is refused.
@@ -134,7 +131,7 @@ public final class GraphVersions {
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
         try (GraphView view = graph.view(at)) {
             var target = VersionTarget.of(graph, at, view);
-GraphVersion version = get(target, deadline, account);
+            GraphVersion version = get(target, deadline, account);
             return vectors.isCurrent(version, view)
                     ? version
                     : account.offCpu(() -> withVectors(target, at, version, deadline));
@@ -164,7 +161,7 @@ GraphVersion version = get(target, deadline, account);
             GraphVersion filled = vectors.filled(target.graph(), at, known, target.view());
             underLock(() -> {
                 cache.replace(known, filled);
-afterEvictions();
+                afterEvictions();
             });
             return filled;
         } finally {
@@ -256,21 +253,8 @@ afterEvictions();
 
     private Optional<Base> nearest(VersionTarget target, long costMax) {
         GraphId graph = target.graph().id();
-        List<GraphVersion> candidates =
-                locked(() -> cache.neighbours(graph, target.view().lineage()));
-        Optional<Base> nearest = Optional.empty();
-        long max = costMax;
-        for (GraphVersion each : candidates) {
-            Optional<Commit.Distance> distance =
-                    each.isDamaged()
-                            ? Optional.empty()
-                            : target.view().distanceFrom(each.lineage(), max);
-            if (distance.isPresent()) {
-                nearest = Optional.of(new Base(each, distance.get().cost()));
-                max = distance.get().cost() - 1;
-            }
-        }
-        return nearest;
+        return target.nearest(
+                locked(() -> cache.neighbours(graph, target.view().lineage())), costMax);
     }
 
     /**
@@ -351,14 +335,14 @@ afterEvictions();
             }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
             afterEvictions();
-return cached;
-});
-}
+            return cached;
+        });
+    }
 
-private void afterEvictions() {
-reader.keepChunks(budget - cache.bytes() - search.bytes());
-merged.retain(cache::contains);
-}
+    private void afterEvictions() {
+        reader.keepChunks(budget - cache.bytes() - search.bytes());
+        merged.retain(cache::contains);
+    }
 
     /**
      * Makes the private version of a transaction the head of its branch, so that the next query
@@ -426,12 +410,11 @@ merged.retain(cache::contains);
     }
 
     private void underLock(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
+        var _ =
+                locked(() -> {
+                    work.run();
+                    return true;
+                });
     }
 
     /**

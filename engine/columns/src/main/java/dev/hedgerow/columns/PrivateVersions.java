@@ -35,11 +35,12 @@ public final class PrivateVersions {
                 .flatMap(_ -> view.changesFrom(own.lineage()))
                 .map(changes ->
                         new GraphVersion(
-                                view.lineage(),
-                                own.tables().with(changes, check),
-                                own.size(),
-                                own.file(),
-                                own.indexes()).withFill(own.fill()));
+                                        view.lineage(),
+                                        own.tables().with(changes, check),
+                                        own.size(),
+                                        own.file(),
+                                        own.indexes())
+                                .withFill(own.fill()));
     }
 
     /** Applies the changes of a transaction to a committed version. */

@@ -14,6 +14,6 @@ sealed interface VersionTask {
     /** A long derivation, reading a file, or a scan. */
     record Slow(GraphId graph) implements VersionTask {}
 
-/** Filling in computed vectors. */
-record Vectors(GraphId graph) implements VersionTask {}
+    /** Filling in computed vectors. */
+    record Vectors(GraphId graph) implements VersionTask {}
 }

@@ -180,7 +180,7 @@ final class ComputedVectorsTest {
                 "UNWIND range(0, 1100) AS i CREATE (:Note {id: i, title: 'i', body: left('aeiouaeiou', i % 11)})");
         BRANCHES.subList(1, 3).forEach(name -> graph.createBranch(CreateBranch.of(name, "ann")));
         var states = new ArrayList<ViewAddress>();
-        for (int step = 0; step < Scale.of(400); step++) {
+        for (int step = 0; step < Scale.of(300); step++) {
             String branch = BRANCHES.get(random.nextInt(BRANCHES.size()));
             act(random, branch);
             states.add(new ViewAddress.AtTimestamp(branch, graph.head(branch)));

@@ -2515,6 +2515,7 @@ components:
         message: {type: string, maxLength: 4096, description: "The message of the commit, if the query changes the graph"}
         merge: {type: string, description: "A branch. The query sees the state of the branch `at` after a merge of this one, which is not stored."}
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the query, so that it can be cancelled"}
+        waitForVectors: {type: boolean, description: "Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed"}
       additionalProperties: false
     QueryCheck:
       description: "What a query would return and need, found without running it."

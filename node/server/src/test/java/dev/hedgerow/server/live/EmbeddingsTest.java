@@ -135,7 +135,7 @@ final class EmbeddingsTest {
                                 .get("rows")
                                 .toString())
                 .isEqualTo(vectors("ee"));
-        ok(server.post(G + "/reviews/" + review + "/merge", Map.of("commit", commit)));
+        ok(server.post(G + "/reviews/" + review + "/merge", Map.of("ifFrom", commit)));
         assertThat(query("main", "MATCH (n:Note) RETURN n.v").get("rows").toString())
                 .isEqualTo(vectors("ee"));
         assertThat(provider.texts()).containsExactlyInAnyOrder("a", "ee");
