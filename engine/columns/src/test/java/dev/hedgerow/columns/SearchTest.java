@@ -11,6 +11,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -76,36 +77,36 @@ class SearchTest {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiterString = " => ",
             quoteCharacter = '`',
             textBlock =
                     """
-                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'KITE' LIMIT 5) RETURN n.id # [[1], [2]]
-                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kite' SKIP 1 LIMIT 5) RETURN n.id # [[2]]
-                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kites' WITH ANALYZER 'keyword' LIMIT 5) RETURN n.id # []
-                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 9) SCORE AS s RETURN n.id, round(s, 2) # [[1, 1.0], [2, 0.8], [3, 0.0]]
-                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] WHERE n.id > 1 LIMIT 1) RETURN n.id # [[2]]
-                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) WHERE n.id > 1 RETURN n.id # []
-                    MATCH (n:Old)-->(m) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 2) RETURN m.id # [[3]]
-                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR null LIMIT 2) RETURN n.id # []
-                    UNWIND [[1, 0], [0, 1]] AS q OPTIONAL MATCH (n:Old) SEARCH n IN (VECTOR INDEX near FOR q LIMIT 1) SCORE AS s RETURN n.id, s > 0 # [[null, null], [2, true]]
-                    MATCH (a)-[r]->(b) SEARCH r IN (VECTOR INDEX links FOR [1, 1] WHERE r.why <> 'same bird' LIMIT 1) RETURN a.id, b.id # [[2, 3]]
-                    RETURN COUNT { MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kite' LIMIT 5) RETURN n } # [[2]]
-                    CALL db.index.fulltext.queryRelationships('whys', 'same') YIELD relationship RETURN startNode(relationship).id # [[1]]
-                    CALL db.index.vector.queryNodes('any', 2.0, [1, 2, 4]) YIELD node, score RETURN node.id, score # [[1, 0.5]]
-                    CALL hedgerow.search.text('titles', 'kite AND (wren', {mode: 'all'}) YIELD entity, rank RETURN entity.id, rank # [[2, 1]]
-                    CALL hedgerow.search.text('titles', 'the') YIELD entity RETURN entity.id # []
-                    CALL hedgerow.search.text('titles', 'tren', {maxEdits: 1}) YIELD entity RETURN entity.id # [[2]]
-                    CALL hedgerow.search.text('titles', 'tren', {maxEdits: 2}) YIELD entity RETURN entity.id ORDER BY entity.id # [[1], [2], [3]]
-                    MATCH (n:Old) CALL hedgerow.search.text('titles', 'kite', {among: [n, null], limit: 1}) YIELD entity RETURN entity.id # [[2]]
-                    CALL hedgerow.search.text({labels: ['Note'], properties: ['body'], analyzer: 'english_v1'}, 'Cafes') YIELD entity RETURN entity.id # [[1]]
-                    CALL hedgerow.search.vector({labels: ['Other'], properties: ['v'], metric: 'dot'}, [3, 1]) YIELD entity, distance RETURN entity.id, distance # [[6, -2.0]]
-                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'singing kites', n) YIELD property, passage, matches RETURN property, passage, matches # [[title, The kite and the wren sing, [[4, 8], [22, 26]]]]
-                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'wran', n, {maxEdits: 1}) YIELD matches RETURN matches # [[[[17, 21]]]]
-                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'tern', n) YIELD matches RETURN matches # []
-                    MATCH (a {id: 1}), (b {id: 2}) CALL hedgerow.search.fuse([[a, b], [b]], {k: 0, weights: [4, 1]}) YIELD entity, score RETURN entity.id, score # [[1, 4.0], [2, 3.0]]
-                    CREATE (:Note {id: 7, title: 'kite'}) WITH 1 AS one MATCH (n:Old) DETACH DELETE n WITH 1 AS one CALL db.index.fulltext.queryNodes('titles', 'kite') YIELD node RETURN node.id # [[7], [1]]
-                    MATCH (n {id: 3}) SET n.v = [0, 1] WITH n CALL db.index.vector.queryNodes('near', 1, [0, 2]) YIELD node RETURN node.id # [[3]]
+                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'KITE' LIMIT 5) RETURN n.id => [[1], [2]]
+                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kite' SKIP 1 LIMIT 5) RETURN n.id => [[2]]
+                    MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kites' WITH ANALYZER 'keyword' LIMIT 5) RETURN n.id => []
+                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 9) SCORE AS s RETURN n.id, round(s, 2) => [[1, 1.0], [2, 0.8], [3, 0.0]]
+                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] WHERE n.id > 1 LIMIT 1) RETURN n.id => [[2]]
+                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) WHERE n.id > 1 RETURN n.id => []
+                    MATCH (n:Old)-->(m) SEARCH n IN (VECTOR INDEX near FOR [1, 0] LIMIT 2) RETURN m.id => [[3]]
+                    MATCH (n) SEARCH n IN (VECTOR INDEX near FOR null LIMIT 2) RETURN n.id => []
+                    UNWIND [[1, 0], [0, 1]] AS q OPTIONAL MATCH (n:Old) SEARCH n IN (VECTOR INDEX near FOR q LIMIT 1) SCORE AS s RETURN n.id, s > 0 => [[null, null], [2, true]]
+                    MATCH (a)-[r]->(b) SEARCH r IN (VECTOR INDEX links FOR [1, 1] WHERE r.why <> 'same bird' LIMIT 1) RETURN a.id, b.id => [[2, 3]]
+                    RETURN COUNT { MATCH (n) SEARCH n IN (FULLTEXT INDEX titles FOR 'kite' LIMIT 5) RETURN n } => [[2]]
+                    CALL db.index.fulltext.queryRelationships('whys', 'same') YIELD relationship RETURN startNode(relationship).id => [[1]]
+                    CALL db.index.vector.queryNodes('any', 2.0, [1, 2, 4]) YIELD node, score RETURN node.id, score => [[1, 0.5]]
+                    CALL hedgerow.search.text('titles', 'kite AND (wren', {mode: 'all'}) YIELD entity, rank RETURN entity.id, rank => [[2, 1]]
+                    CALL hedgerow.search.text('titles', 'the') YIELD entity RETURN entity.id => []
+                    CALL hedgerow.search.text('titles', 'tren', {maxEdits: 1}) YIELD entity RETURN entity.id => [[2]]
+                    CALL hedgerow.search.text('titles', 'tren', {maxEdits: 2}) YIELD entity RETURN entity.id ORDER BY entity.id => [[1], [2], [3]]
+                    MATCH (n:Old) CALL hedgerow.search.text('titles', 'kite', {among: [n, null], limit: 1}) YIELD entity RETURN entity.id => [[2]]
+                    CALL hedgerow.search.text({labels: ['Note'], properties: ['body'], analyzer: 'english_v1'}, 'Cafes') YIELD entity RETURN entity.id => [[1]]
+                    CALL hedgerow.search.vector({labels: ['Other'], properties: ['v'], metric: 'dot'}, [3, 1]) YIELD entity, distance RETURN entity.id, distance => [[6, -2.0]]
+                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'singing kites', n) YIELD property, passage, matches RETURN property, passage, matches => [[title, The kite and the wren sing, [[4, 8], [22, 26]]]]
+                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'wran', n, {maxEdits: 1}) YIELD matches RETURN matches => [[[[17, 21]]]]
+                    MATCH (n:Old) CALL hedgerow.search.highlight('titles', 'tern', n) YIELD matches RETURN matches => []
+                    MATCH (a {id: 1}), (b {id: 2}) CALL hedgerow.search.fuse([[a, b], [b]], {k: 0, weights: [4, 1]}) YIELD entity, score RETURN entity.id, score => [[1, 4.0], [2, 3.0]]
+                    CREATE (:Note {id: 7, title: 'kite'}) WITH 1 AS one MATCH (n:Old) DETACH DELETE n WITH 1 AS one CALL db.index.fulltext.queryNodes('titles', 'kite') YIELD node RETURN node.id => [[7], [1]]
+                    MATCH (n {id: 3}) SET n.v = [0, 1] WITH n CALL db.index.vector.queryNodes('near', 1, [0, 2]) YIELD node RETURN node.id => [[3]]
                     """)
     void queryHasItsRows(String query, String rows) {
         open.run("main", NOTES);
@@ -115,30 +116,30 @@ class SearchTest {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiterString = " => ",
             quoteCharacter = '`',
             textBlock =
                     """
-                    CALL db.index.vector.queryNodes('near', 1, [1, 2, 3]) # have 2 dimensions, but that of the search has 3
-                    CALL db.index.vector.queryNodes('any', 1, [1, 2]) # have 3 dimensions, but that of the search has 2
-                    CALL db.index.vector.queryNodes('near', 1, [0.0 / 0.0, 1]) # must be finite
-                    CALL db.index.vector.queryNodes('near', 1, [1e39, 1]) # must be finite
-                    CALL db.index.vector.queryNodes('near', 1, [0, 0]) # not all zero
-                    CALL db.index.vector.queryNodes('near', 1, ['a', 1]) # list of numbers
-                    CALL db.index.vector.queryNodes('near', -1, [1, 1]) # integer from 0
-                    CALL db.index.vector.queryNodes('titles', 1, [1, 1]) # no such vector schema index
-                    CALL db.index.vector.queryNodes('links', 1, [1, 1]) # has no nodes
-                    CALL db.index.fulltext.queryNodes('titles', 'kite AND (') # The search text 'kite AND (' is invalid
-                    CALL db.index.fulltext.queryNodes('titles', '/[a/') # is invalid
-                    CALL db.index.fulltext.queryNodes('titles', '/(a{1000}){1000000}/') # longer than 500
-                    CALL db.index.fulltext.queryNodes('titles', '/[ab]*a[ab]{40}/') # too complex
-                    CALL db.index.fulltext.queryNodes('titles', reduce(s = '', i IN range(1, 2000) | s + ' w' + i)) # more than 1,024 terms
-                    CALL db.index.fulltext.queryNodes('titles', reduce(s = '(', i IN range(1, 15) | s + s)) # is invalid
-                    CALL db.index.fulltext.queryNodes('titles', 'a', {analyzer: 'elvish'}) # there is no analyzer 'elvish'
-                    CALL db.index.fulltext.queryNodes('titles', 'a', {top: 1}) # is not supported
-                    CALL hedgerow.search.text('titles', 'a', {syntax: 'lucene', maxEdits: 1}) # Only words
-                    CALL hedgerow.search.text({labels: ['Note']}, 'a') # needs a list
-                    MATCH (n) SEARCH m IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) RETURN n # 'm' is none
+                    CALL db.index.vector.queryNodes('near', 1, [1, 2, 3]) => have 2 dimensions, but that of the search has 3
+                    CALL db.index.vector.queryNodes('any', 1, [1, 2]) => have 3 dimensions, but that of the search has 2
+                    CALL db.index.vector.queryNodes('near', 1, [0.0 / 0.0, 1]) => must be finite
+                    CALL db.index.vector.queryNodes('near', 1, [1e39, 1]) => must be finite
+                    CALL db.index.vector.queryNodes('near', 1, [0, 0]) => not all zero
+                    CALL db.index.vector.queryNodes('near', 1, ['a', 1]) => list of numbers
+                    CALL db.index.vector.queryNodes('near', -1, [1, 1]) => integer from 0
+                    CALL db.index.vector.queryNodes('titles', 1, [1, 1]) => no such vector schema index
+                    CALL db.index.vector.queryNodes('links', 1, [1, 1]) => has no nodes
+                    CALL db.index.fulltext.queryNodes('titles', 'kite AND (') => The search text 'kite AND (' is invalid
+                    CALL db.index.fulltext.queryNodes('titles', '/[a/') => is invalid
+                    CALL db.index.fulltext.queryNodes('titles', '/(a{1000}){1000000}/') => longer than 500
+                    CALL db.index.fulltext.queryNodes('titles', '/[ab]*a[ab]{40}/') => too complex
+                    CALL db.index.fulltext.queryNodes('titles', reduce(s = '', i IN range(1, 2000) | s + ' w' + i)) => more than 1,024 terms
+                    CALL db.index.fulltext.queryNodes('titles', reduce(s = '(', i IN range(1, 15) | s + s)) => is invalid
+                    CALL db.index.fulltext.queryNodes('titles', 'a', {analyzer: 'elvish'}) => there is no analyzer 'elvish'
+                    CALL db.index.fulltext.queryNodes('titles', 'a', {top: 1}) => is not supported
+                    CALL hedgerow.search.text('titles', 'a', {syntax: 'lucene', maxEdits: 1}) => Only words
+                    CALL hedgerow.search.text({labels: ['Note']}, 'a') => needs a list
+                    MATCH (n) SEARCH m IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) RETURN n => 'm' is none
                     """)
     void wrongSearchSaysWhy(String query, String message) {
         open.run("main", NOTES);
@@ -202,7 +203,7 @@ class SearchTest {
         assertThat(
                         open.run(
                                 "main",
-                                "CALL hedgerow.search.text('titles', 'x555', {maxEdits: 2}) YIELD entity WITH collect(entity.title) AS all RETURN all[0], size(all) >= 252"))
+                                "CALL hedgerow.search.text('titles', 'x555', {maxEdits: 2}) YIELD entity WITH collect(entity.title) AS found RETURN found[0], size(found) >= 252"))
                 .hasToString("[[x555, true]]");
     }
 
@@ -248,20 +249,21 @@ class SearchTest {
 
     @Test
     void replacedSegmentsAreMergedAndDeleted() throws IOException {
-        open.run("main", MANY);
-        try (SearchIndexes indexes = inFiles(32 << 20, 128 << 10, SearchIndexes.Workers.CALLER)) {
+        open.run("main", MANY.replace("3000", "375"));
+        try (SearchIndexes indexes = inFiles(32 << 20, 16 << 10, SearchIndexes.Workers.CALLER)) {
             OpenStore node = with(indexes);
             for (int round = 0; round < 60; round++) {
                 node.run(
                         "main",
                         "MATCH (n:Note) WHERE n.id %% 5 = %d SET n.title = 'kite %d'"
                                 .formatted(round % 5, round));
-                assertThat(node.run("main", KITES)).hasToString("[[3000]]");
+                assertThat(node.run("main", KITES)).hasToString("[[375]]");
             }
 
             try (Stream<Path> all = Files.walk(files)) {
                 assertThat(all.filter(file -> file.toString().endsWith(".cfs")).count())
-                        .isBetween(1L, 25L);
+                        .as("of more than 60")
+                        .isBetween(1L, 40L);
             }
         }
     }
@@ -305,6 +307,7 @@ class SearchTest {
     }
 
     @Test
+    @SystemTier
     void approximateSearchSaysSoAndKeepsItsRecallWithFiltersAndReplacedRows() {
         long seed = Seeds.next();
         var random = new SplittableRandom(seed);

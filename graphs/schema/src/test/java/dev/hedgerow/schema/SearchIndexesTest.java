@@ -11,18 +11,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SearchIndexesTest {
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiterString = " => ",
             quoteCharacter = '`',
             textBlock =
                     """
-                    node A { t: String @index(text) } # full-text index 'A_t' on A(t) {}
-                    node A { t: [String] @index(fulltext, analyzer = "english_v1") } # full-text index 'A_t' on A(t) {analyzer=english_v1}
-                    node A { t: String u: String @index(t, u, name: "a b", analyzer: "standard-folding", kind: fulltext) } # full-text index 'a b' on A(t, u) {analyzer=standard-folding}
-                    node A { v: Vector(3) @index(metric: l2, m: 8) } # vector index 'A_v' on A(v) {dimensions=3, m=8, metric=l2}
-                    node A {} node B {} edge R: A | B -> A { t: String @index(text) } # full-text index 'R_t' on R(t) {}
-                    interface I { v: Vector(3) @index(m: 8, name: "n") } node A implements I {} node B implements I {} # vector index 'n' on A|B(v) {dimensions=3, m=8}
-                    open node A { t: Any? @index(text, name: "n", also: "B C", analyzer: cjk) } # full-text index 'n' on A|B C(t) {analyzer=cjk}
-                    open edge R { v: Any? @index(metric: dot, dimensions: 3, name: "n", with: "x") } # vector index 'n' on R(v) {dimensions=3, metric=dot}
+                    node A { t: String @index(text) } => full-text index 'A_t' on A(t) {}
+                    node A { t: [String] @index(fulltext, analyzer = "english_v1") } => full-text index 'A_t' on A(t) {analyzer=english_v1}
+                    node A { t: String u: String @index(t, u, name: "a b", analyzer: "standard-folding", kind: fulltext) } => full-text index 'a b' on A(t, u) {analyzer=standard-folding}
+                    node A { v: Vector(3) @index(metric: l2, m: 8) } => vector index 'A_v' on A(v) {dimensions=3, m=8, metric=l2}
+                    node A {} node B {} edge R: A | B -> A { t: String @index(text) } => full-text index 'R_t' on R(t) {}
+                    interface I { v: Vector(3) @index(m: 8, name: "n") } node A implements I {} node B implements I {} => vector index 'n' on A|B(v) {dimensions=3, m=8}
+                    open node A { t: Any? @index(text, name: "n", also: "B C", analyzer: cjk) } => full-text index 'n' on A|B C(t) {analyzer=cjk}
+                    open edge R { v: Any? @index(metric: dot, dimensions: 3, name: "n", with: "x") } => vector index 'n' on R(v) {dimensions=3, metric=dot}
                     """)
     void declarationSurvivesPrinting(String text, String index) {
         Schema schema = Schemas.parse("s.pg", text);
@@ -45,21 +45,21 @@ class SearchIndexesTest {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiterString = " => ",
             quoteCharacter = '`',
             textBlock =
                     """
-                    node A { t: String @index(text, analyzer: elvish) } # there is no analyzer 'elvish'
-                    node A { t: I64 @index(text) } # requires strings
-                    node A { t: String @index(kind: hash) } # fulltext
-                    node A { t: String @index(analyzer: english) } # no such option
-                    node A { t: String @index(text, metric: l2) } # no such option
-                    node A { v: Vector(3) @index(metric: taxi) } # there is no metric 'taxi'
-                    node A { v: Vector(3) @index(m: 0) } # from 1 to 512
-                    node A { t: String @index(text, name: "n") u: String @index(text, name: "n") } # two different search indexes
-                    open node A { t: Any? @index(text, analyzer: elvish) } # there is no analyzer 'elvish'
-                    open node A { t: Any? @index(text, m: 3) } # no such argument
-                    open node A { @index(a, b, kind: vector) } # 1 to 1 different
+                    node A { t: String @index(text, analyzer: elvish) } => there is no analyzer 'elvish'
+                    node A { t: I64 @index(text) } => requires strings
+                    node A { t: String @index(kind: hash) } => fulltext
+                    node A { t: String @index(analyzer: english) } => no such option
+                    node A { t: String @index(text, metric: l2) } => no such option
+                    node A { v: Vector(3) @index(metric: taxi) } => there is no metric 'taxi'
+                    node A { v: Vector(3) @index(m: 0) } => from 1 to 512
+                    node A { t: String @index(text, name: "n") u: String @index(text, name: "n") } => two different search indexes
+                    open node A { t: Any? @index(text, analyzer: elvish) } => there is no analyzer 'elvish'
+                    open node A { t: Any? @index(text, m: 3) } => no such argument
+                    open node A { @index(a, b, kind: vector) } => 1 to 1 different
                     """)
     void wrongDeclarationSaysWhy(String text, String message) {
         assertThatThrownBy(() -> Schemas.parse("s.pg", text)).hasMessageContaining(message);

@@ -224,8 +224,8 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
             return search.get();
         } catch (TextQuery.Invalid e) {
             throw call.failure(
-                    "The search text %s is invalid: %s."
-                            .formatted(ValueFormat.described(query.text()), e.getMessage()));
+                    "The search text '%.200s' is invalid: %s."
+                            .formatted(query.text(), e.getMessage()));
         }
     }
 

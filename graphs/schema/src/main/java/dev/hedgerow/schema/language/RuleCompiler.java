@@ -143,7 +143,7 @@ final class RuleCompiler {
                         argument.at(),
                         "an index has no such option",
                         known.isEmpty()
-                                ? "for words, write @index(text)"
+                                ? ""
                                 : "it takes each of these once: " + String.join(", ", known));
                 return;
             }
