@@ -47,6 +47,7 @@ from .models import (
 )
 from .operation import Operation, OperationError
 from .result import Result, ResultStream, Row
+from .search import Hit, Passage, SearchResult
 from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
@@ -68,6 +69,7 @@ __all__ = [
     "GraphInfo",
     "GraphStorage",
     "HedgerowError",
+    "Hit",
     "Import",
     "InvalidDataError",
     "InvalidRequestError",
@@ -79,6 +81,7 @@ __all__ = [
     "NotFoundError",
     "Operation",
     "OperationError",
+    "Passage",
     "Path",
     "Point",
     "QueryError",
@@ -91,6 +94,7 @@ __all__ = [
     "Schema",
     "SchemaPlan",
     "SchemaStep",
+    "SearchResult",
     "Tag",
     "Token",
     "UnavailableError",

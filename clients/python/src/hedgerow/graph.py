@@ -33,6 +33,7 @@ from .models import (
 from .operation import Operation, await_written, operation_of
 from .result import Result, ResultStream
 from .reviews import Reviews
+from .search import SearchResult, search_result
 from .values import encode
 
 #: A branch, a tag, the id of a commit, or a time.
@@ -140,6 +141,49 @@ class Graph:
         return self._transport.send(
             call, lambda response: ResultStream(response, self._transport, call.key)
         )
+
+    def search(
+        self,
+        text: str = "",
+        *,
+        at: View = "main",
+        types: str | Iterable[str] = (),
+        limit: int = 10,
+        vector: Iterable[float] | None = None,
+        model: str | None = None,
+        text_weight: float = 1,
+        vector_weight: float = 1,
+        wait_for_vectors: bool = False,
+        timeout: float = 300,
+    ) -> SearchResult:
+        """Finds nodes and edges by words and by meaning, in all full-text and vector indexes.
+
+        Args:
+            text: Plain words or a question.
+            at: What the search reads.
+            types: Only these types, interfaces or labels.
+            limit: The most hits, at most 200.
+            vector: Is compared instead of the vector of the text.
+            model: Embeds the text for vector indexes without ``@embed``.
+            text_weight: Of the ranking by words in the fusion. 0 leaves it out.
+            vector_weight: Of the ranking by meaning.
+            wait_for_vectors: First waits until the vectors of ``@embed`` are computed.
+            timeout: Seconds, at most 300.
+        """
+        body = {
+            "text": text,
+            "at": view(at),
+            "types": [types] if isinstance(types, str) else list(types),
+            "limit": limit,
+            "vector": None if vector is None else [float(each) for each in vector],
+            "model": model,
+            "textWeight": text_weight,
+            "vectorWeight": vector_weight,
+            "waitForVectors": wait_for_vectors,
+            "timeoutMs": max(1, round(timeout * 1000)),
+        }
+        call = Call("POST", self._path("search"), {"values": "typed"}, _given(body), key=new_key())
+        return search_result(self._transport.json(call))
 
     def _query(
         self,

@@ -1,5 +1,5 @@
 /** What opens above every view: the search for places, nodes and actions, and the list of keys. */
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import {
     Activity,
     Database,
@@ -29,11 +29,14 @@ import { setTheme, useTheme } from "./base/theme";
 import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";
 import { type FoundNode, findNodes } from "./query/find";
+import { Highlighted, type Match, searchNodes } from "./query/search";
 import { signOut } from "./session";
 import { name } from "./query/names";
 
 const OPEN_FIND = "hedgerow:find";
 const TYPING_MS = 120;
+/** A search can call an embedding model, so it waits for a longer pause. */
+const SEARCH_TYPING_MS = 300;
 const SINGLE_KEYS = "hedgerow:single-keys";
 
 export const singleKeysAreOn = (): boolean => localStorage.getItem(SINGLE_KEYS) !== "off";
@@ -85,24 +88,63 @@ function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[
     }));
 }
 
-/** Nodes of the graph whose key or name contains the text. */
-function useNodes(graph: string, schema: Schema | undefined, text: string): FoundNode[] {
-    const [found, setFound] = useState<FoundNode[]>([]);
+/** Hits of the indexes, without the nodes that are listed by their name already. */
+function matchChoices(graph: string, schema: Schema, matches: Match[], named: Choice[]): Choice[] {
+    return nodeChoices(graph, schema, matches)
+        .map((choice, index): Choice => {
+            const passage = matches[index]?.passage;
+            return {
+                ...choice,
+                label: (
+                    <>
+                        {choice.label} {passage && <Highlighted passage={passage} />}
+                    </>
+                ),
+                group: "Matches",
+            };
+        })
+        .filter((choice) => !named.some((other) => other.id === choice.id && other.text === choice.text));
+}
+
+/** What a lookup finds for the text, after a pause in typing. */
+function useFound<T>(
+    text: string,
+    pauseMs: number,
+    lookup: ((text: string, signal: AbortSignal) => Promise<T[]>) | undefined,
+): T[] {
+    const [found, setFound] = useState<T[]>([]);
     useEffect(() => {
-        if (!schema || text.trim().length < 2) {
+        if (!lookup || text.trim().length < 2) {
             setFound([]);
             return undefined;
         }
         const control = new AbortController();
         const timer = setTimeout(() => {
-            findNodes(graph, schema, text.trim(), control.signal).then(setFound, () => undefined);
-        }, TYPING_MS);
+            lookup(text.trim(), control.signal).then(setFound, () => undefined);
+        }, pauseMs);
         return () => {
             clearTimeout(timer);
             control.abort();
         };
-    }, [graph, schema, text]);
+    }, [lookup, pauseMs, text]);
     return found;
+}
+
+/** Nodes whose key or name contains the text, then those that the indexes of the graph find. */
+function useNodeChoices(graph: string, schema: Schema | undefined, text: string): Choice[] {
+    const byName = useMemo(
+        () => schema && ((words: string, signal: AbortSignal) => findNodes(graph, schema, words, signal)),
+        [graph, schema],
+    );
+    const byIndex = useMemo(
+        () =>
+            schema?.searchable ? (words: string, signal: AbortSignal) => searchNodes(graph, words, signal) : undefined,
+        [graph, schema],
+    );
+    const nodes = useFound(text, TYPING_MS, byName);
+    const matches = useFound(text, SEARCH_TYPING_MS, byIndex);
+    const named = schema ? nodeChoices(graph, schema, nodes) : [];
+    return schema ? [...named, ...matchChoices(graph, schema, matches, named)] : [];
 }
 
 function Find({ place, onClose, openKeys }: { place: Place; onClose: () => void; openKeys: () => void }) {
@@ -110,12 +152,12 @@ function Find({ place, onClose, openKeys }: { place: Place; onClose: () => void;
     const [text, setText] = useState("");
     const graphs = useGraphs().data?.graphs ?? [];
     const schema = useSchema(graph, undefined, graph !== "").data;
-    const nodes = useNodes(graph, schema, text);
+    const nodes = useNodeChoices(graph, schema, text);
     const queries = useGraphQueries(graph, graph !== "").data?.queries ?? [];
     const theme = useTheme();
     const choices: Choice[] = [
         ...(graph ? placesOf(graph) : []),
-        ...(schema ? nodeChoices(graph, schema, nodes) : []),
+        ...nodes,
         ...queries.map((query): Choice => ({
             id: `query ${query.name}`,
             text: query.name,

@@ -215,6 +215,26 @@ await step("the search leads to nodes by keyboard", async () => {
     await page.getByRole("heading", { name: "Nordform" }).waitFor();
 });
 
+await step("the search finds words in a full-text index, and marks them", async () => {
+    await api("POST", "/v1/graphs", {
+        name: "notes",
+        schema: "node Note { code: String @key  body: String @index(text) }",
+    });
+    const ops = [{ type: "Note", data: { code: "N1", body: `${HOSTILE} hedges shelter birds` } }];
+    await api("POST", "/v1/graphs/notes/mutate", { ops });
+    await page.goto(link("/g/notes"));
+    await page.getByText("Begin with a query").waitFor();
+    await page.keyboard.press("Control+K");
+    await page.keyboard.type("birds shelter");
+    const marks = page.getByRole("option", { name: "hedges shelter birds" }).locator("mark");
+    await marks.first().waitFor();
+    assert.deepEqual(await marks.allTextContents(), ["shelter", "birds"]);
+    await page.keyboard.press("Enter");
+    await page.waitForURL(/N1/);
+    await page.goto(link("/g/supply"));
+    await api("DELETE", "/v1/graphs/notes");
+});
+
 await step("an ended session loses nothing that was typed", async () => {
     await page.goto(link("/g/supply/query"));
     await editor.click();

@@ -466,6 +466,19 @@ export interface Diff {
     next?: string;
 }
 
+/** An edge in a cell, with the keys of its ends where they are known. */
+export interface EdgeCell {
+    /** The relationship type */
+    type: string;
+    /** The type's name in rows, such as `Person:LIKES:Post`, if it is not `type` */
+    edge?: string;
+    from?: Json;
+    to?: Json;
+    properties: Record<string, Json>;
+    /** Only in an open graph: its element id */
+    id?: string;
+}
+
 /** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
 export interface EdgeType {
     /** The name in rows, changes and counts: the relationship type, or `Source:TYPE:Target` if another pair or type has that name too */
@@ -906,6 +919,20 @@ export interface NodeAt {
     node: FoundRow;
 }
 
+/** A node in a cell. */
+export interface NodeCell {
+    /** In an open graph its first label, or `Node` */
+    type: string;
+    /** In an open graph its element id */
+    key: Json;
+    id: string;
+    properties: Record<string, Json>;
+    /** Only in an open graph */
+    labels?: string[];
+    /** Only in an open graph: the node for people */
+    caption?: string;
+}
+
 /** A commit that changed a node. */
 export interface NodeChange {
     commit: string;
@@ -987,6 +1014,14 @@ export interface OperationError {
 export interface OperationPage {
     operations: Operation[];
     next?: string;
+}
+
+/** The part of a property that matches best, or the beginning of an embedded text. */
+export interface Passage {
+    property: string;
+    text: string;
+    /** The start and the end of each matching word in `text`, in UTF-16 units */
+    matches: number[][];
 }
 
 /** A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set. */
@@ -1485,6 +1520,8 @@ export interface Schema {
     text: string;
     /** Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels. */
     open: boolean;
+    /** Whether it has a full-text index or vectors, which a search needs */
+    searchable: boolean;
     nodes: NodeType[];
     edges: EdgeType[];
     /** The number of nodes or edges by type */
@@ -1531,6 +1568,53 @@ export interface SchemaPlanStep {
     obstacles: number;
     /** False if there were too many rows to search all for obstacles */
     complete: boolean;
+}
+
+/** A node or an edge, without its vectors. */
+export interface SearchHit {
+    node?: NodeCell;
+    edge?: EdgeCell;
+    /** The sum of weight / (60 + rank) over the rankings */
+    score: number;
+    /** From 1; absent if it is not among the best matches of the words */
+    textRank?: number;
+    /** The same by meaning */
+    vectorRank?: number;
+    passage?: Passage;
+}
+
+/** A search by words and by meaning, in all full-text and vector indexes. */
+export interface SearchRequest {
+    /** Plain words or a question; it has no syntax. Only a search with a vector can do without. */
+    text?: string;
+    /** A view. Default: `main`. */
+    at?: string;
+    /** Only nodes and edges of these types, interfaces or labels */
+    types?: string[];
+    limit?: number;
+    /** Is compared instead of the vector of the text */
+    vector?: number[];
+    /** Embeds the text for vector indexes without `@embed` */
+    model?: string;
+    /** Of the ranking by words in the fusion; 0 leaves it out */
+    textWeight?: number;
+    /** Of the ranking by meaning */
+    vectorWeight?: number;
+    /** Whether the search first waits, at most for its timeout, until no vector is missing */
+    waitForVectors?: boolean;
+    timeoutMs?: number;
+}
+
+/** The hits of a search, best first. */
+export interface SearchResult {
+    graph: string;
+    at: string;
+    commit: string;
+    hits: SearchHit[];
+    /** Rows whose vector is not computed yet. Only their words can find them. */
+    missingVectors: number;
+    /** Name the vector indexes that could not be searched */
+    warnings: string[];
 }
 
 /** The caller and its permissions. */

@@ -31,6 +31,7 @@ import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.imports.ImportCommand;
+import dev.hedgerow.cli.query.SearchCommand;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.HelpLayout;
 import dev.hedgerow.cli.session.Options;
@@ -110,6 +111,7 @@ final class CommandTree {
             case "release" -> new ReleaseCommands(session);
             case "review" -> new ReviewCommands(session);
             case "schema" -> new SchemaCommands(session);
+            case "search" -> new SearchCommand(session);
             case "status", "version" -> new NodeCommands(session);
             case "table" -> new TableCommands(session);
             case "tag" -> new TagCommands(session);

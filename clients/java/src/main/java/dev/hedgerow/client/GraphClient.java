@@ -166,6 +166,11 @@ public final class GraphClient {
         return transport.post(path("/find"), requested, null, FindResult.Page.class);
     }
 
+    /** The nodes and edges that best match some words, or their meaning. */
+    public FindResult.SearchResult search(FindResult.SearchRequest requested) {
+        return transport.post(path("/search"), requested, null, FindResult.SearchResult.class);
+    }
+
     /** Writes all rows as one commit, or none of them. */
     public WriteResult mutate(String branch, List<Row> rows, Optional<String> message) {
         return mutate(branch, rows, message, null);

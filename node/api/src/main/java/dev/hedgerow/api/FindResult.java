@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a search for rows by property values. */
+/**
+ * Requests and results of searches: for rows by property values, and ranked by words and meaning.
+ */
 public final class FindResult {
     private FindResult() {}
 
@@ -64,4 +66,82 @@ public final class FindResult {
             Optional<String> at,
             @Constraint(min = 1, max = 1000, byDefault = "100") Optional<Integer> limit,
             Optional<Map<String, @Nullable Object>> after) {}
+
+    /**
+     * A search by words and by meaning, in all full-text and vector indexes.
+     *
+     * @param text plain words or a question; it has no syntax. Only a search with a vector can do
+     *     without.
+     * @param at a view. Default: {@code main}.
+     * @param types only nodes and edges of these types, interfaces or labels
+     * @param vector is compared instead of the vector of the text
+     * @param model embeds the text for vector indexes without {@code @embed}
+     * @param textWeight of the ranking by words in the fusion; 0 leaves it out
+     * @param vectorWeight of the ranking by meaning
+     * @param waitForVectors whether the search first waits, at most for its timeout, until no
+     *     vector is missing
+     */
+    public record SearchRequest(
+            @Constraint(max = 16_000) Optional<String> text,
+            Optional<String> at,
+            Optional<List<String>> types,
+            @Constraint(min = 1, max = 200, byDefault = "10") Optional<Integer> limit,
+            Optional<List<Double>> vector,
+            Optional<String> model,
+            @Constraint(min = 0, max = 1000, byDefault = "1") Optional<Double> textWeight,
+            @Constraint(min = 0, max = 1000, byDefault = "1") Optional<Double> vectorWeight,
+            Optional<Boolean> waitForVectors,
+            @Constraint(min = 1, max = 300_000, byDefault = "10000") Optional<Long> timeoutMs) {
+        /** The best ten hits of a view. */
+        public static SearchRequest of(String text, String at) {
+            return new SearchRequest(
+                    Optional.of(text),
+                    Optional.of(at),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /**
+     * The hits of a search, best first.
+     *
+     * @param missingVectors rows whose vector is not computed yet. Only their words can find them.
+     * @param warnings name the vector indexes that could not be searched
+     */
+    public record SearchResult(
+            String graph,
+            String at,
+            String commit,
+            List<Hit> hits,
+            long missingVectors,
+            List<String> warnings) {}
+
+    /**
+     * A node or an edge, without its vectors.
+     *
+     * @param score the sum of weight / (60 + rank) over the rankings
+     * @param textRank from 1; absent if it is not among the best matches of the words
+     * @param vectorRank the same by meaning
+     */
+    @SchemaName("SearchHit")
+    public record Hit(
+            Optional<QueryResult.NodeCell> node,
+            Optional<QueryResult.EdgeCell> edge,
+            double score,
+            Optional<Long> textRank,
+            Optional<Long> vectorRank,
+            Optional<Passage> passage) {}
+
+    /**
+     * The part of a property that matches best, or the beginning of an embedded text.
+     *
+     * @param matches the start and the end of each matching word in {@code text}, in UTF-16 units
+     */
+    public record Passage(String property, String text, List<List<Long>> matches) {}
 }

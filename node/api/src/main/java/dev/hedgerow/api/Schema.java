@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param open whether the graph takes any labels and properties. Then {@code nodes} and {@code
  *     edges} are what its entities look like, if {@code counts} was requested: each label, and each
  *     relationship type between two first labels.
+ * @param searchable whether it has a full-text index or vectors, which a search needs
  * @param counts the number of nodes or edges by type
  */
 public record Schema(
@@ -25,6 +26,7 @@ public record Schema(
         long version,
         String text,
         boolean open,
+        boolean searchable,
         List<NodeType> nodes,
         List<EdgeType> edges,
         Optional<Map<String, Long>> counts) {

@@ -20,6 +20,7 @@ import dev.hedgerow.query.SlowQueryLog;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.search.HybridSearch;
 import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.service.session.Databases;
 import dev.hedgerow.service.session.SessionTransaction;
@@ -114,6 +115,17 @@ public final class CypherUseCases {
                                     new Commands.Call(principal, open, address, mayWrite), command);
                 });
         return new QueryResponse(open.entry().name(), request.at(), answer);
+    }
+
+    /**
+     * Searches by words and by meaning, with the right to query.
+     *
+     * @throws HedgerowException INVALID_REQUEST if the graph has nothing to search
+     */
+    public RowSearch.Ranking search(
+            Principal principal, String graph, ViewAddress at, RowSearch.RankRequest request) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "search", graph);
+        return HybridSearch.run(queries, open, past(open, at), request, principal.account());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.EdgeKey;
@@ -17,6 +18,8 @@ import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.service.search.HybridSearch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows of one type, or of all types of an interface or pairs of an edge type, by property
- * values.
+ * values. It also has the request and the result of a ranked search.
  */
 public final class RowSearch {
     private RowSearch() {}
@@ -74,6 +77,72 @@ public final class RowSearch {
             List<Node> nodes,
             List<Edge> edges,
             Optional<EntityKey> next) {}
+
+    /**
+     * A search by words and by meaning.
+     *
+     * @param text empty to search only by the vector
+     * @param meaning where the vector of the search comes from
+     * @param types the types or labels of the hits; empty for all
+     * @param limit the most hits, at least 1
+     */
+    public record RankRequest(
+            String text,
+            Meaning meaning,
+            Weights weights,
+            List<String> types,
+            int limit,
+            boolean waitsForVectors,
+            Duration timeout) {
+        public RankRequest {
+            types = List.copyOf(types);
+        }
+    }
+
+    /**
+     * @param vector instead of that of the text; empty if there is none
+     * @param model embeds the text for vectors without {@code @embed}
+     */
+    public record Meaning(List<Double> vector, Optional<String> model) {}
+
+    /** Of the rankings in their fusion; 0 leaves one out. */
+    public record Weights(double text, double vector) {}
+
+    /**
+     * The hits of a search, best first.
+     *
+     * @param graph the graph's name
+     * @param vectors the names of the properties that were or could be searched as vectors
+     * @param missingVectors rows of the searched types whose vector is not computed yet
+     */
+    public record Ranking(
+            String graph,
+            GraphVersion version,
+            List<Hit> hits,
+            Set<String> vectors,
+            long missingVectors,
+            List<String> warnings) {}
+
+    /**
+     * @param entity a node or relationship of the version
+     * @param textRank from 1; empty if it is not among the best matches of the words
+     */
+    public record Hit(
+            Object entity,
+            double score,
+            Optional<Long> textRank,
+            Optional<Long> vectorRank,
+            Optional<Passage> passage) {}
+
+    /**
+     * @param matches the {@code [from, to)} of each in UTF-16 units
+     */
+    public record Passage(String property, String text, List<List<Long>> matches) {}
+
+    /** Whether a schema has a full-text index or vectors for a ranked search. */
+    public static boolean isSearchable(Schema schema) {
+        return HybridSearch.isPossible(schema);
+    }
 
     /**
      * A page of the rows of a view that match.

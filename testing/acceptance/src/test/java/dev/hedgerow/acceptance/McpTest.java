@@ -120,6 +120,29 @@ class McpTest {
     }
 
     @Test
+    void searchReturnsThePassageOfALongText() {
+        McpSyncClient admin = client(node.token()).build();
+        name += "-notes";
+        call(
+                admin,
+                "create_graph",
+                "schema",
+                "node Note { code: String @key  body: String @index(text) }");
+        String body = "Nothing here. ".repeat(3_000) + "Hedges shelter birds.";
+        call(
+                admin,
+                "write",
+                "branch",
+                "main",
+                "cypher",
+                "CREATE (:Note {code: 'n', body: '%s'})".formatted(body));
+        JsonNode hit = content(call(admin, "search", "text", "birds")).at("/hits/0");
+        assertThat(hit.at("/node/key").asString()).isEqualTo("n");
+        assertThat(hit.path("passage").asString()).contains("Hedges shelter birds");
+        assertThat(hit.at("/node/properties/body").asString()).hasSizeLessThan(600).endsWith("…");
+    }
+
+    @Test
     void agentChangesItsBranchAndLeavesTheMergeToAPerson() {
         McpSyncClient agent = client(agentToken).build();
         assertThat(call(agent, "start_branch", "name", "agent/move").isError()).isNotEqualTo(true);

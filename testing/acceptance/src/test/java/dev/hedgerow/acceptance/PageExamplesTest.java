@@ -90,6 +90,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/loading-files.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/cypher.md"));
+        examples.addAll(examples("docs/hybrid-search.md"));
         examples.addAll(examples("docs/agents.md"));
         examples.addAll(examples("docs/reviews.md"));
         examples.addAll(examples("docs/operating-a-node.md"));

@@ -61,6 +61,7 @@ final class ModulesTest {
                             "service",
                             Set.of(
                                     "kernel",
+                                    "search",
                                     "store",
                                     "dynamodb",
                                     "files",

@@ -45,6 +45,45 @@ class RowCommandsTest {
     }
 
     @Test
+    void searchSendsItsOptionsAndPrintsPassagesWithoutControlCharacters() {
+        node.answers(
+                "/v1/graphs/shop/search",
+                """
+                {"graph": "shop", "at": "dev", "commit": "co_1", "missingVectors": 2, "warnings": ["Not searched."],
+                 "hits": [{"node": {"type": "Note", "key": "n", "id": "n", "properties": {}}, "score": 0.1, "textRank": 1, "vectorRank": 3,
+                           "passage": {"property": "body", "text": "a\\u001b\\nbird", "matches": [[3, 7]]}},
+                          {"edge": {"type": "Cites", "from": "n", "to": "m", "properties": {}}, "score": 0.1, "vectorRank": 1}]}\
+                """);
+        assertThat(
+                        run(
+                                "search",
+                                "shop@dev",
+                                "bird",
+                                "-t",
+                                "Note",
+                                "--vector",
+                                "1,0.5",
+                                "--text-weight",
+                                "2",
+                                "--wait"))
+                .isZero();
+        assertThat(node.asked().getLast())
+                .contains(
+                        "\"at\":\"dev\"",
+                        "[\"Note\"]",
+                        "[1.0,0.5]",
+                        "\"textWeight\":2.0",
+                        "\"waitForVectors\":true");
+        assertThat(node.out().lines())
+                .containsExactly(
+                        " 1. Note n  words #1, meaning #3",
+                        "    a  bird",
+                        " 2. Cites n → m  meaning #1",
+                        "2 hits at co_1; 2 rows without a vector yet",
+                        "Not searched.");
+    }
+
+    @Test
     void loadSendsItsModeAndSaysHowManyRowsItRead() throws IOException {
         Path file = Files.writeString(folder.resolve("c.csv"), "id\nC1\n");
         node.answers("/v1/graphs/shop/load", written(", \"read\": 9000"));

@@ -65,11 +65,6 @@ public final class EmbedOperation implements OperationType<EmbedOperation.Reques
         Target ofGraph() {
             return Target.exclusive(TARGET, graph);
         }
-
-        /** Finds the operations for the same view. */
-        Target ofView() {
-            return Target.shared("view", graph + "@" + at);
-        }
     }
 
     /**
@@ -94,7 +89,7 @@ public final class EmbedOperation implements OperationType<EmbedOperation.Reques
 
     @Override
     public List<Target> targets(Request request) {
-        return List.of(request.ofGraph(), request.ofView());
+        return List.of(request.ofGraph());
     }
 
     @Override

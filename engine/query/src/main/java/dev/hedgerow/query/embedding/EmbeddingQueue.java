@@ -131,7 +131,13 @@ public final class EmbeddingQueue {
             return true;
         }
         Instant quietSince = clock.instant().minus(QUIET);
-        return switch (operations.latest(request.ofView()).map(Operation::status).orElse(null)) {
+        Optional<Operation> last =
+                pending(request)
+                        .or(() ->
+                                operations
+                                        .latest(request.ofGraph())
+                                        .filter(each -> isFor(each, request)));
+        return switch (last.map(Operation::status).orElse(null)) {
             case Status.Waiting _, Status.Ready _ -> true;
             // it can have read an older commit
             case Status.Running _ -> false;
@@ -144,6 +150,19 @@ public final class EmbeddingQueue {
                 yield true;
             }
         };
+    }
+
+    private Optional<Operation> pending(Request request) {
+        return operations
+                .pending(request.ofGraph(), Page.Request.first(Page.Request.LIMIT_MAX))
+                .items()
+                .stream()
+                .filter(each -> isFor(each, request))
+                .findFirst();
+    }
+
+    private boolean isFor(Operation candidate, Request request) {
+        return Operations.request(candidate, operation).filter(request::equals).isPresent();
     }
 
     private OperationId enqueue(Graph graph, Request request) {
@@ -169,12 +188,7 @@ public final class EmbeddingQueue {
                 return version;
             }
             requireProgress(request, own, rows, deadline);
-            own =
-                    operations
-                            .latest(request.ofView())
-                            .filter(each -> !each.state().ended())
-                            .map(Operation::id)
-                            .orElseGet(() -> enqueue(graph, request));
+            own = pending(request).map(Operation::id).orElseGet(() -> enqueue(graph, request));
             var _ = operations.await(own, PAUSE);
         }
     }

@@ -20,18 +20,29 @@ final class ReadTools {
     private static final int CHANGES = 50;
     private static final int COMMITS = 20;
     private static final int REVIEWS = 20;
+    private static final int HITS = 10;
+    private static final int VALUE_CHARS = 500;
 
     private ReadTools() {}
 
     static Map<String, ToolFunction> functions() {
         return Map.of(
-                "list_graphs", ReadTools::graphs,
-                "describe_schema", ReadTools::schema,
-                "query", ReadTools::query,
-                "diff", ReadTools::diff,
-                "preview_merge", ReadTools::preview,
-                "reviews", ReadTools::reviews,
-                "history", ReadTools::history);
+                "list_graphs",
+                ReadTools::graphs,
+                "describe_schema",
+                ReadTools::schema,
+                "query",
+                ReadTools::query,
+                "search",
+                ReadTools::search,
+                "diff",
+                ReadTools::diff,
+                "preview_merge",
+                ReadTools::preview,
+                "reviews",
+                ReadTools::reviews,
+                "history",
+                ReadTools::history);
     }
 
     private static ToolAnswer graphs(ToolCall call) {
@@ -147,6 +158,57 @@ final class ReadTools {
                             .formatted(shown.size()));
         }
         return new Content(content);
+    }
+
+    private static ToolAnswer search(ToolCall call) {
+        Map<String, Object> result =
+                call.post(
+                        call.ofGraph("/search"),
+                        Map.of(
+                                "text",
+                                call.optional("text"),
+                                "at",
+                                call.optional("at"),
+                                "types",
+                                Optional.of(call.list("types")),
+                                "limit",
+                                Optional.of(call.number("limit", HITS)),
+                                "waitForVectors",
+                                Optional.of(call.flag("wait_for_vectors"))));
+        List<?> hits = list(result, "hits").stream().map(each -> hit((Map<?, ?>) each)).toList();
+        List<Object> shown = AnswerSize.fitting(hits);
+        var content = fields(result, "graph", "commit", "warnings");
+        content.put("hits", shown);
+        content.put("missing_vectors", result.getOrDefault("missingVectors", 0));
+        if (shown.size() < hits.size()) {
+            content.put(
+                    "next_step",
+                    "There are more hits than fit into one answer: select some `types`.");
+        }
+        return new Content(content);
+    }
+
+    private static Map<String, Object> hit(Map<?, ?> hit) {
+        Map<String, Object> shown = fields(hit, "node", "edge");
+        shown.replaceAll((_, entity) -> {
+            var copy = new LinkedHashMap<Object, Object>((Map<?, ?>) entity);
+            copy.computeIfPresent(
+                    "properties", (_, properties) -> shortened((Map<?, ?>) properties));
+            return copy;
+        });
+        if (hit.get("passage") instanceof Map<?, ?> passage) {
+            shown.put("passage", String.valueOf(passage.get("text")));
+        }
+        return shown;
+    }
+
+    private static Map<?, ?> shortened(Map<?, ?> properties) {
+        var shown = new LinkedHashMap<Object, Object>(properties);
+        shown.replaceAll((_, value) ->
+                value instanceof String text && text.length() > VALUE_CHARS
+                        ? text.substring(0, text.offsetByCodePoints(VALUE_CHARS, -1)) + "…"
+                        : value);
+        return shown;
     }
 
     private static ToolAnswer diff(ToolCall call) {

@@ -109,7 +109,7 @@ final class CypherRoutes {
     }
 
     /** The form of the values that the request asks for. */
-    private static CellViews.Form form(Call call) {
+    static CellViews.Form form(Call call) {
         String values = call.query("values").orElse("plain");
         if (!values.equals("plain") && !values.equals("typed")) {
             throw Call.invalid(

@@ -86,7 +86,7 @@ public final class RestContext {
         routes.addAll(new SchemaRoutes(this).routes());
         routes.addAll(new BranchRoutes(this).routes());
         routes.addAll(new RowRoutes(this).routes());
-        routes.addAll(new FindRoute(this).routes());
+        routes.addAll(new SearchRoutes(this).routes());
         routes.addAll(new LoadRoute(this).routes());
         routes.addAll(imports.routes());
         routes.addAll(new MergeRoutes(this).routes());

@@ -84,6 +84,27 @@ tools:
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
 
+  - name: search
+    title: Search by words and meaning
+    description: |
+      Finds the nodes and edges that best match some words or a question, at any branch, commit or time. It needs a
+      full-text or vector index. Begin here when you do not know the keys, then follow edges with query. Long values are cut.
+    effect: read
+    input:
+      graph: {is: graph}
+      text: {type: string, maxLength: 16000, description: Plain words or a question}
+      at: {is: view, optional: true}
+      types: {type: array, optional: true, items: {type: string}, maxItems: 50, description: Only these types or labels}
+      limit: {type: integer, optional: true, minimum: 1, maximum: 50, default: 10}
+      wait_for_vectors: {type: boolean, optional: true, description: Wait until what was just written can be found by meaning}
+    output:
+      graph: {type: string}
+      commit: {type: string}
+      hits: {type: array, items: {type: object, properties: {node: {type: object}, edge: {type: object}, passage: {type: string}}}}
+      missing_vectors: {type: integer, description: Rows that only their words can find yet}
+      warnings: {type: array, items: {type: string}}
+      next_step: {is: next_step, optional: true}
+
   - name: create_graph
     title: Create a graph
     description: |

@@ -353,6 +353,21 @@ paths:
       responses:
         "200": {description: A page of rows, content: {application/json: {schema: {$ref: "#/components/schemas/Found"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/search:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [rows]
+      operationId: search
+      description: |
+        Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one ranking, the vector
+        indexes another, and reciprocal rank fusion combines them. A graph without such an index is an invalid request.
+      parameters:
+        - {$ref: "#/components/parameters/numbers"}
+        - {name: values, in: query, description: As for a query, schema: {enum: [plain, typed], default: plain}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SearchRequest"}}}}
+      responses:
+        "200": {description: The best hits, content: {application/json: {schema: {$ref: "#/components/schemas/SearchResult"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/mutate:
     parameters: [{$ref: "#/components/parameters/graph"}]
     post:
@@ -1888,6 +1903,17 @@ components:
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Nodes before edges, ordered by type and key"}
         truncated: {type: boolean, description: "Whether there are more changes after this page"}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
+    EdgeCell:
+      description: "An edge in a cell, with the keys of its ends where they are known."
+      type: object
+      required: [type, properties]
+      properties:
+        type: {type: string, description: "The relationship type"}
+        edge: {type: string, description: "The type's name in rows, such as `Person:LIKES:Post`, if it is not `type`"}
+        from: {}
+        to: {}
+        properties: {type: object}
+        id: {type: string, description: "Only in an open graph: its element id"}
     EdgeType:
       description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
@@ -2286,6 +2312,17 @@ components:
         branch: {type: string}
         commit: {type: string}
         node: {$ref: "#/components/schemas/FoundRow"}
+    NodeCell:
+      description: "A node in a cell."
+      type: object
+      required: [type, key, id, properties]
+      properties:
+        type: {type: string, description: "In an open graph its first label, or `Node`"}
+        key: {description: "In an open graph its element id"}
+        id: {type: string}
+        properties: {type: object}
+        labels: {type: array, items: {type: string}, description: "Only in an open graph"}
+        caption: {type: string, description: "Only in an open graph: the node for people"}
     NodeChange:
       description: "A commit that changed a node."
       type: object
@@ -2368,6 +2405,14 @@ components:
       properties:
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
         next: {type: string}
+    Passage:
+      description: "The part of a property that matches best, or the beginning of an embedded text."
+      type: object
+      required: [property, text, matches]
+      properties:
+        property: {type: string}
+        text: {type: string}
+        matches: {type: array, items: {type: array, items: {type: integer}}, description: "The start and the end of each matching word in `text`, in UTF-16 units"}
     Pick:
       description: "A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set."
       type: object
@@ -2798,7 +2843,7 @@ components:
     Schema:
       description: "A graph's schema at a commit."
       type: object
-      required: [graph, branch, commit, version, text, open, nodes, edges]
+      required: [graph, branch, commit, version, text, open, searchable, nodes, edges]
       properties:
         graph: {type: string}
         branch: {type: string}
@@ -2806,6 +2851,7 @@ components:
         version: {type: integer}
         text: {type: string, description: "In the schema language"}
         open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
+        searchable: {type: boolean, description: "Whether it has a full-text index or vectors, which a search needs"}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
@@ -2840,6 +2886,43 @@ components:
         rows: {type: integer, description: "The number of rows that it reads, rewrites or hides"}
         obstacles: {type: integer, description: "The number of problems that prevent it"}
         complete: {type: boolean, description: "False if there were too many rows to search all for obstacles"}
+    SearchHit:
+      description: "A node or an edge, without its vectors."
+      type: object
+      required: [score]
+      properties:
+        node: {$ref: "#/components/schemas/NodeCell"}
+        edge: {$ref: "#/components/schemas/EdgeCell"}
+        score: {type: number, description: "The sum of weight / (60 + rank) over the rankings"}
+        textRank: {type: integer, description: "From 1; absent if it is not among the best matches of the words"}
+        vectorRank: {type: integer, description: "The same by meaning"}
+        passage: {$ref: "#/components/schemas/Passage"}
+    SearchRequest:
+      description: "A search by words and by meaning, in all full-text and vector indexes."
+      type: object
+      properties:
+        text: {type: string, maxLength: 16000, description: "Plain words or a question; it has no syntax. Only a search with a vector can do without."}
+        at: {type: string, description: "A view. Default: `main`."}
+        types: {type: array, items: {type: string}, description: "Only nodes and edges of these types, interfaces or labels"}
+        limit: {type: integer, minimum: 1, maximum: 200, default: 10}
+        vector: {type: array, items: {type: number}, description: "Is compared instead of the vector of the text"}
+        model: {type: string, description: "Embeds the text for vector indexes without `@embed`"}
+        textWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "Of the ranking by words in the fusion; 0 leaves it out"}
+        vectorWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "Of the ranking by meaning"}
+        waitForVectors: {type: boolean, description: "Whether the search first waits, at most for its timeout, until no vector is missing"}
+        timeoutMs: {type: integer, minimum: 1, maximum: 300000, default: 10000}
+      additionalProperties: false
+    SearchResult:
+      description: "The hits of a search, best first."
+      type: object
+      required: [graph, at, commit, hits, missingVectors, warnings]
+      properties:
+        graph: {type: string}
+        at: {type: string}
+        commit: {type: string}
+        hits: {type: array, items: {$ref: "#/components/schemas/SearchHit"}}
+        missingVectors: {type: integer, description: "Rows whose vector is not computed yet. Only their words can find them."}
+        warnings: {type: array, items: {type: string}, description: "Name the vector indexes that could not be searched"}
     Self:
       description: "The caller and its permissions."
       type: object

@@ -249,6 +249,7 @@ class OpenapiLiveTest {
             history(written.text("commit"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Road")));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Raod")));
+            search();
             recorded("listCommits", server.get("/v1/graphs/tour/commits"));
             recorded("feed", server.get("/v1/graphs/tour/feed"));
             recorded("diff", server.get("/v1/graphs/tour/diff?from=" + written.text("commit")));
@@ -257,6 +258,21 @@ class OpenapiLiveTest {
             String row = "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n";
             String load = "/v1/graphs/tour/load?message=more";
             recorded("load", server.ask(server.token(), "POST", load, row, lines));
+        }
+
+        private void search() {
+            server.post(
+                    "/v1/graphs",
+                    Map.of(
+                            "name",
+                            "words",
+                            "schema",
+                            "node N { text: String @key @index(text) } edge E: N -> N { text: String @index(text) }"));
+            server.post(
+                    "/v1/graphs/words/query",
+                    Map.of("cypher", "CREATE (n:N {text: 'hedge'})-[:E {text: 'hedge'}]->(n)"));
+            recorded("search", server.post("/v1/graphs/words/search", Map.of("text", "hedge")));
+            recorded("search", server.post("/v1/graphs/tour/search", Map.of("text", "hedge")));
         }
 
         private void history(String commit) {

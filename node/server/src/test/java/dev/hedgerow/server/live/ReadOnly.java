@@ -14,6 +14,7 @@ final class ReadOnly {
                     "/v1/graphs/{graph}/query/check",
                     "/v1/queries/{id}",
                     "/v1/graphs/{graph}/find",
+                    "/v1/graphs/{graph}/search",
                     "/v1/graphs/{graph}/merge/preview",
                     "/v1/graphs/{graph}/revert/preview",
                     "/v1/graphs/{graph}/cherry-pick/preview",

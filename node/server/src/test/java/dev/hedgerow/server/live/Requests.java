@@ -56,6 +56,7 @@ final class Requests {
         bodies.put(graph + "/fork", Map.of("name", "forked"));
         bodies.put("PUT /v1/graphs/{graph}/dump", "no dump\n");
         bodies.put(graph + "/find", Map.of("type", "Town"));
+        bodies.put(graph + "/search", Map.of("text", "town"));
         bodies.put(graph + "/query", Map.of("cypher", "MATCH (t:Town) RETURN t"));
         bodies.put(graph + "/query/check", Map.of("cypher", "MATCH (t:Town) RETURN t"));
         String more = LiveServer.TOWNS + "node More { code: String @key }";

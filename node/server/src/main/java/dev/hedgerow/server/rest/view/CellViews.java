@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +40,20 @@ import org.jspecify.annotations.Nullable;
 public final class CellViews {
     private final GraphVersion version;
     private final Form form;
+    private final Set<String> omitted;
 
     /**
      * @param version the graph of the nodes and edges
      */
     public CellViews(GraphVersion version, Form form) {
+        this(version, form, Set.of());
+    }
+
+    /**
+     * @param omitted properties that nodes and edges do not show, unless they are strings
+     */
+    CellViews(GraphVersion version, Form form, Set<String> omitted) {
+        this.omitted = omitted;
         this.version = version;
         this.form = form;
     }
@@ -122,7 +132,7 @@ public final class CellViews {
         return cells;
     }
 
-    private QueryResult.NodeCell node(NodeValue node) {
+    QueryResult.NodeCell node(NodeValue node) {
         List<Object> key = keyValues(node);
         Object id =
                 key.size() == 1 ? plain(key.getFirst()) : key.stream().map(this::plain).toList();
@@ -145,7 +155,7 @@ public final class CellViews {
                 Optional.of(row.caption()));
     }
 
-    private QueryResult.EdgeCell edge(RelationshipValue edge) {
+    QueryResult.EdgeCell edge(RelationshipValue edge) {
         boolean isOpen = version.schema().isOpen();
         return new QueryResult.EdgeCell(
                 edge.type(),
@@ -167,7 +177,11 @@ public final class CellViews {
 
     private Map<String, @Nullable Object> properties(Map<String, Object> properties) {
         var view = new LinkedHashMap<String, @Nullable Object>();
-        properties.forEach((name, value) -> view.put(name, cell(value)));
+        properties.forEach((name, value) -> {
+            if (!omitted.contains(name) || value instanceof String) {
+                view.put(name, cell(value));
+            }
+        });
         return view;
     }
 

@@ -17,6 +17,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.service.BranchUseCases;
 import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.service.RowSearch;
 import dev.hedgerow.service.SchemaUseCases;
 import dev.hedgerow.service.StorageUseCases;
 import dev.hedgerow.store.Store;
@@ -89,6 +90,7 @@ public final class GraphViews {
                 at.schema().version(),
                 at.schema().toString(),
                 isOpen,
+                RowSearch.isSearchable(at.schema()),
                 nodes,
                 edges,
                 counts);

@@ -1,7 +1,10 @@
 package dev.hedgerow.server.rest.view;
 
+import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.QueryAnswer;
@@ -11,6 +14,7 @@ import dev.hedgerow.query.Release;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.ReleaseUseCases;
+import dev.hedgerow.service.RowSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +50,35 @@ public final class QueryViews {
                 ResponseFormats.time(release.since()),
                 release.previous().map(version -> version.commit().toString()),
                 Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
+    }
+
+    public static FindResult.SearchResult ranking(
+            RowSearch.Ranking ranking, String at, CellViews.Form form) {
+        var cells = new CellViews(ranking.version(), form, ranking.vectors());
+        return new FindResult.SearchResult(
+                ranking.graph(),
+                at,
+                ranking.version().commit().toString(),
+                ranking.hits().stream().map(hit -> hit(hit, cells)).toList(),
+                ranking.missingVectors(),
+                ranking.warnings());
+    }
+
+    private static FindResult.Hit hit(RowSearch.Hit hit, CellViews cells) {
+        return new FindResult.Hit(
+                hit.entity() instanceof NodeValue node
+                        ? Optional.of(cells.node(node))
+                        : Optional.empty(),
+                hit.entity() instanceof RelationshipValue edge
+                        ? Optional.of(cells.edge(edge))
+                        : Optional.empty(),
+                hit.score(),
+                hit.textRank(),
+                hit.vectorRank(),
+                hit.passage()
+                        .map(each ->
+                                new FindResult.Passage(
+                                        each.property(), each.text(), each.matches())));
     }
 
     public static QueryResult.Check check(QueryCheck check) {

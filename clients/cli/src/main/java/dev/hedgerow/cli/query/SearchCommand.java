@@ -1,0 +1,142 @@
+package dev.hedgerow.cli.query;
+
+import dev.hedgerow.api.FindResult;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code search}. */
+@Command
+public final class SearchCommand {
+    private static final long WAIT_MS = 300_000;
+
+    private final Session session;
+
+    public SearchCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "search", description = "Find nodes and edges by words and by meaning")
+    int search(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "WORDS", description = "Words, or a question") String words,
+            @Option(
+                            names = {"-t", "--type"},
+                            paramLabel = "TYPE",
+                            description = "Only this type or label; can be repeated")
+                    @Nullable List<String> types,
+            @Option(
+                            names = {"-n", "--limit"},
+                            paramLabel = "N",
+                            description = "Default: 10")
+                    Optional<Integer> limit,
+            @Option(
+                            names = "--wait",
+                            description = "Wait up to 5 minutes until no vector is missing")
+                    boolean wait,
+            @Option(
+                            names = "--vector",
+                            split = ",",
+                            paramLabel = "X",
+                            description = "Compare this vector instead of that of the words")
+                    @Nullable List<Double> vector,
+            @Option(
+                            names = "--model",
+                            paramLabel = "NAME",
+                            description = "Embeds the words for vectors without @embed")
+                    Optional<String> model,
+            @Option(names = "--text-weight", paramLabel = "X", description = "Default: 1")
+                    Optional<Double> textWeight,
+            @Option(names = "--vector-weight", paramLabel = "X", description = "Default: 1")
+                    Optional<Double> vectorWeight) {
+        var request =
+                new FindResult.SearchRequest(
+                        Optional.of(words),
+                        graphAddress.at(),
+                        Optional.ofNullable(types),
+                        limit,
+                        Optional.ofNullable(vector),
+                        model,
+                        textWeight,
+                        vectorWeight,
+                        Optional.of(wait),
+                        wait ? Optional.of(WAIT_MS) : Optional.empty());
+        return session.answer(
+                session.node().graph(graphAddress.graph()).search(request), this::print);
+    }
+
+    private void print(FindResult.SearchResult result) {
+        int rank = 0;
+        for (FindResult.Hit hit : result.hits()) {
+            String ranks =
+                    Stream.of(
+                                    hit.textRank().map(each -> "words #" + each),
+                                    hit.vectorRank().map(each -> "meaning #" + each))
+                            .flatMap(Optional::stream)
+                            .collect(Collectors.joining(", "));
+            session.print(
+                    "%2d. %s  %s"
+                            .formatted(
+                                    ++rank, printable(name(hit)), session.terminal().faint(ranks)));
+            hit.passage()
+                    .ifPresent(passage -> session.print("    " + highlighted(passage).strip()));
+        }
+        String missing =
+                result.missingVectors() == 0
+                        ? ""
+                        : "; %s without a vector yet"
+                                .formatted(TextFormat.plural(result.missingVectors(), "row"));
+        session.print(
+                session.terminal()
+                        .faint(
+                                "%s at %s%s"
+                                        .formatted(
+                                                TextFormat.plural(result.hits().size(), "hit"),
+                                                result.commit(),
+                                                missing)));
+        result.warnings().forEach(each -> session.print(session.terminal().faint(printable(each))));
+    }
+
+    private static String name(FindResult.Hit hit) {
+        return hit.node()
+                .map(node ->
+                        node.caption()
+                                .orElseGet(() -> node.type() + " " + CellFormat.text(node.key())))
+                .or(() ->
+                        hit.edge()
+                                .map(edge ->
+                                        "%s %s → %s"
+                                                .formatted(
+                                                        edge.type(),
+                                                        CellFormat.text(edge.from().orElse(null)),
+                                                        CellFormat.text(edge.to().orElse(null)))))
+                .orElseThrow();
+    }
+
+    private String highlighted(FindResult.Passage passage) {
+        String text = printable(passage.text());
+        var line = new StringBuilder();
+        int done = 0;
+        for (List<Long> match : passage.matches()) {
+            int from = Math.clamp(match.getFirst(), done, text.length());
+            int to = Math.clamp(match.getLast(), from, text.length());
+            line.append(text, done, from).append(session.terminal().bold(text.substring(from, to)));
+            done = to;
+        }
+        return line.append(text, done, text.length()).toString();
+    }
+
+    /** One line without escape sequences, with the same offsets. */
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
+    }
+}
