@@ -121,7 +121,7 @@ class McpTest {
 
     @Test
     void searchReturnsThePassageOfALongText() {
-        McpSyncClient admin = client(node.token()).build();
+        McpSyncClient admin = client(node.token().orElseThrow()).build();
         name += "-notes";
         call(
                 admin,

@@ -62,11 +62,12 @@ final class PendingEntity {
      * A new text drops the vector that a writer gave for the old one, unless the statement has
      * given a new one.
      */
+    @SuppressWarnings(
+            "ReferenceEquality") // an assigned vector is another object, also if it is equal
     PendingEntity with(Map<Integer, Object> changed) {
         Map<Integer, Object> next = changed;
         for (ComputedVector each : type.shape().computedVectors()) {
             int vector = each.vector().number();
-            // a vector that the statement has assigned is another object, also if it is equal
             if (each.isOutdated(values, changed)
                     && changed.get(vector) == origin.values().get(vector)) {
                 next = new LinkedHashMap<>(next);
