@@ -26,6 +26,7 @@ SOURCES = {
     "Import": ["ImportProposal", "LoadedImport"],
     "SchemaStep": ["SchemaPlanStep"],
     "Side": ["ConflictSide"],
+    "StoredQuery": ["GraphQuery"],
 }
 SCALARS = {str: "string", datetime: "string", int: "integer", float: "number", bool: "boolean"}
 MODELS = [each for each in vars(models).values() if dataclasses.is_dataclass(each)]

@@ -136,6 +136,7 @@ class Client:
         *,
         graphs: Sequence[str] | None = None,
         branches: str | None = None,
+        queries: Sequence[str] | None = None,
         valid: timedelta | None = None,
         key: str | None = None,
     ) -> Token:
@@ -146,6 +147,7 @@ class Client:
             right: Each right includes those before it.
             graphs: The only graphs that it sees. Default: all.
             branches: The prefix of the branches that it can write, such as ``agent/``.
+            queries: Limits it to running these stored queries of its ``graphs``.
             valid: How long it is valid. Default: until it is revoked.
             key: The idempotency key.
         """
@@ -154,6 +156,7 @@ class Client:
             "right": right,
             "graphs": [graphs] if isinstance(graphs, str) else graphs,
             "branches": branches,
+            "queries": [queries] if isinstance(queries, str) else queries,
             "validSeconds": None if valid is None else round(valid.total_seconds()),
         }
         body = {field: value for field, value in given.items() if value is not None}

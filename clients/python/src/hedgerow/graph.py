@@ -34,7 +34,7 @@ from .operation import Operation, await_written, operation_of
 from .result import Result, ResultStream
 from .reviews import Reviews
 from .search import SearchResult, search_result
-from .values import encode
+from .stored import StoredQueries, encode_parameters, gq_file
 
 #: A branch, a tag, the id of a commit, or a time.
 View: TypeAlias = str | datetime | date
@@ -105,15 +105,80 @@ class Graph:
             key: The idempotency key, if the query changes the graph.
             wait_for_vectors: First waits until the vectors of ``@embed`` are computed.
         """
-        options = {
+        fields = {
+            "cypher": cypher,
             "maxRows": max_rows,
             "merge": merged_with,
             "minCommit": min_commit,
             "message": message,
             "waitForVectors": wait_for_vectors or None,
         }
-        call = self._query(cypher, parameters, at, timeout, options, key or new_key())
+        return self._result(self._query(("query",), fields, parameters, at, timeout, key))
 
+    def run(
+        self,
+        name: str,
+        parameters: Mapping[str, Any] | None = None,
+        *,
+        at: View = "main",
+        defined_at: View | None = None,
+        timeout: float | None = None,
+        max_rows: int | None = None,
+        min_commit: str | None = None,
+        message: str | None = None,
+        wait_for_vectors: bool = False,
+        key: str | None = None,
+    ) -> Result:
+        """Runs a stored query. Its parameters take their declared types.
+
+        ``defined_at`` is the view whose text runs, by default ``at``. ``wait_for_vectors`` first
+        waits for those of ``@embed``. The other arguments are those of :meth:`query`.
+        """
+        fields = {
+            "definedAt": None if defined_at is None else view(defined_at),
+            "maxRows": max_rows,
+            "minCommit": min_commit,
+            "message": message,
+            "waitForVectors": wait_for_vectors,
+        }
+        route = ("queries", name, "run")
+        return self._result(self._query(route, fields, parameters, at, timeout, key))
+
+    def run_gq(
+        self,
+        gq: str | os.PathLike[str],
+        name: str | None = None,
+        parameters: Mapping[str, Any] | None = None,
+        *,
+        edition: int,
+        at: View = "main",
+        timeout: float | None = None,
+        max_rows: int | None = None,
+        min_commit: str | None = None,
+        message: str | None = None,
+        wait_for_vectors: bool = False,
+        key: str | None = None,
+    ) -> Result:
+        """Runs one query of a ``.gq`` file or text. The name is optional if there is only one.
+
+        Only ``edition=2`` is supported. The other arguments are those of :meth:`run`.
+        """
+        fields = {
+            "file": gq_file(gq, edition),
+            "name": name,
+            "maxRows": max_rows,
+            "minCommit": min_commit,
+            "message": message,
+            "waitForVectors": wait_for_vectors,
+        }
+        return self._result(self._query(("gq", "run"), fields, parameters, at, timeout, key))
+
+    @property
+    def stored(self) -> StoredQueries:
+        """The stored queries."""
+        return StoredQueries(self._transport, self.name)
+
+    def _result(self, call: Call) -> Result:
         def read(response: httpx.Response) -> Result:
             with ResultStream(response, self._transport, call.key) as rows:
                 return rows.result()
@@ -137,7 +202,7 @@ class Graph:
 
         The result can be larger than the memory. Use it in a ``with`` statement.
         """
-        call = self._query(cypher, parameters, at, timeout, {}, new_key())
+        call = self._query(("query",), {"cypher": cypher}, parameters, at, timeout, None)
         return self._transport.send(
             call, lambda response: ResultStream(response, self._transport, call.key)
         )
@@ -187,33 +252,26 @@ class Graph:
 
     def _query(
         self,
-        cypher: str,
+        route: tuple[str, ...],
+        fields: Mapping[str, Any],
         parameters: Mapping[str, Any] | None,
         at: View,
         timeout: float | None,
-        options: Mapping[str, Any],
-        key: str,
+        key: str | None,
     ) -> Call:
-        values = {}
-        for name, value in (parameters or {}).items():
-            try:
-                values[name] = encode(value)
-            except TypeError as error:
-                raise InvalidRequestError(f"${name}: {error}", code="invalid_request") from error
         body = {
-            "cypher": cypher,
-            "parameters": values,
+            "parameters": encode_parameters(parameters),
             "at": view(at),
             "timeoutMs": None if timeout is None else max(1, round(timeout * 1000)),
-            **options,
+            **fields,
         }
         return Call(
             "POST",
-            self._path("query"),
+            self._path(*route),
             {"values": "typed"},
             _QueryBody({name: value for name, value in body.items() if value is not None}),
             accept="application/x-ndjson",
-            key=key,
+            key=key or new_key(),
         )
 
     def load(

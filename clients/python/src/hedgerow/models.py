@@ -389,7 +389,22 @@ class Token:
     secret: str | None = field(default=None, repr=False, metadata={"json": "token"})
     graphs: tuple[str, ...] | None = None
     branches: str | None = None
+    queries: tuple[str, ...] | None = None
     expires_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class StoredQuery:
+    """A stored query. A token that is limited to queries sees neither ``cypher`` nor ``gq``."""
+
+    name: str
+    kind: Literal["saved", "watched", "check", "mutation"]
+    commit: str
+    parameters: dict[str, Any]
+    types: dict[str, str] = field(default_factory=dict)
+    cypher: str | None = None
+    gq: str | None = None
+    description: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -543,6 +558,8 @@ class SchemaPlan:
     result: int
     details: tuple[SchemaStep, ...]
     refusals: tuple[Violation, ...]
+    #: The stored queries that no longer work after it. The ``place`` of each is its name.
+    broken_queries: tuple[Violation, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

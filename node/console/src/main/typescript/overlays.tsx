@@ -20,7 +20,7 @@ import {
     Table,
     Workflow,
 } from "lucide-react";
-import type { Schema } from "./base/api";
+import type { GraphQuery, Schema } from "./base/api";
 import { useGraphQueries, useGraphs, useSchema } from "./base/data";
 import { Button, TypeName } from "./base/parts";
 import { type Choice, Picker } from "./base/picker";
@@ -28,6 +28,7 @@ import { type Place, go } from "./base/place";
 import { setTheme, useTheme } from "./base/theme";
 import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";
+import { RunStored } from "./query/stored";
 import { type FoundNode, findNodes } from "./query/find";
 import { Highlighted, type Match, searchNodes } from "./query/search";
 import { signOut } from "./session";
@@ -147,7 +148,17 @@ function useNodeChoices(graph: string, schema: Schema | undefined, text: string)
     return schema ? [...named, ...matchChoices(graph, schema, matches, named)] : [];
 }
 
-function Find({ place, onClose, openKeys }: { place: Place; onClose: () => void; openKeys: () => void }) {
+function Find({
+    place,
+    onClose,
+    openKeys,
+    openStored,
+}: {
+    place: Place;
+    onClose: () => void;
+    openKeys: () => void;
+    openStored: (stored: { graph: string; query: GraphQuery }) => void;
+}) {
     const graph = ("graph" in place && place.graph) || "";
     const [text, setText] = useState("");
     const graphs = useGraphs().data?.graphs ?? [];
@@ -164,7 +175,10 @@ function Find({ place, onClose, openKeys }: { place: Place; onClose: () => void;
             hint: query.kind,
             icon: <SquareTerminal />,
             group: "Queries",
-            run: () => go({ view: "query", graph, text: query.cypher }),
+            run: () =>
+                query.cypher && !query.types && query.kind !== "mutation"
+                    ? go({ view: "query", graph, text: query.cypher })
+                    : openStored({ graph, query }),
         })),
         ...(schema?.nodes ?? []).map((type): Choice => ({
             id: `type ${type.name}`,
@@ -288,6 +302,7 @@ export const isSingleKey = (event: KeyboardEvent): boolean =>
 
 export function Overlays({ place }: { place: Place }) {
     const [open, setOpen] = useState<"find" | "keys" | null>(null);
+    const [stored, setStored] = useState<{ graph: string; query: GraphQuery } | null>(null);
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
             if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
@@ -315,7 +330,10 @@ export function Overlays({ place }: { place: Place }) {
     const close = () => setOpen(null);
     return (
         <>
-            {open === "find" && <Find place={place} onClose={close} openKeys={() => setOpen("keys")} />}
+            {open === "find" && (
+                <Find place={place} onClose={close} openStored={setStored} openKeys={() => setOpen("keys")} />
+            )}
+            {stored && <RunStored {...stored} onClose={() => setStored(null)} />}
             {open === "keys" && <Keys onClose={close} />}
         </>
     );

@@ -235,6 +235,22 @@ await step("the search finds words in a full-text index, and marks them", async 
     await api("DELETE", "/v1/graphs/notes");
 });
 
+await step("a stored query runs by its name, with typed parameters", async () => {
+    await api("PUT", "/v1/graphs/supply/queries/weekday", {
+        cypher: "RETURN $day.dayOfWeek * 111 AS number",
+        types: { day: "Date" },
+    });
+    await page.goto(link("/g/supply"));
+    await page.getByRole("heading", { name: "supply" }).first().waitFor();
+    await page.keyboard.press("Control+K");
+    await page.keyboard.type("weekday");
+    await page.getByRole("option", { name: "weekday" }).click();
+    await page.getByLabel("$day: Date").fill("2026-01-31");
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    await page.getByRole("cell", { name: "666" }).waitFor();
+    await page.getByRole("button", { name: "Close", exact: true }).click();
+});
+
 await step("an ended session loses nothing that was typed", async () => {
     await page.goto(link("/g/supply/query"));
     await editor.click();

@@ -386,6 +386,8 @@ export interface CreateToken {
     graphs?: string[];
     /** The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none. */
     branches?: string;
+    /** Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`. */
+    queries?: string[];
     /** Default: never expires */
     validSeconds?: number;
 }
@@ -586,6 +588,13 @@ export interface Freshness {
     lagMs: number;
 }
 
+/** The text of a .gq file. */
+export interface GqFile {
+    text: string;
+    /** Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3. */
+    edition: number;
+}
+
 /** A graph with its default branch, row counts and last operation. */
 export interface Graph {
     id: string;
@@ -613,6 +622,8 @@ export interface GraphPage {
 export interface GraphPlan {
     steps: string[];
     refusals: Violation[];
+    /** The stored queries that no longer work after it. Absent: none. */
+    brokenQueries?: Violation[];
     /** Their names */
     graphs: string[];
 }
@@ -624,13 +635,19 @@ export interface GraphPlans {
     next?: string;
 }
 
-/** A query that belongs to a graph and is versioned with its branches. */
+/** A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants. */
 export interface GraphQuery {
     name: string;
-    /** `saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
-    kind: "saved" | "watched" | "check";
-    cypher: string;
+    /** `saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind: "saved" | "watched" | "check" | "mutation";
+    /** Its text, if that is Cypher */
+    cypher?: string;
+    /** Its text, if that is a declaration of a .gq file, in edition 2 */
+    gq?: string;
+    /** The defaults of parameters with a type, and the constant values of the others */
     parameters: Record<string, Json>;
+    /** The parameters that a caller gives, with their types in the schema language. Absent: none. */
+    types?: Record<string, string>;
     description?: string;
     /** The commit that saved it */
     commit: string;
@@ -1482,6 +1499,47 @@ export interface RowProblem {
     examples: string[];
 }
 
+/** A run of one query of a .gq file, which is not stored. */
+export interface RunGq {
+    file: GqFile;
+    /** Of the query; optional if the file has only one */
+    name?: string;
+    /** JSON values, which take the declared types. A string is accepted for every type. */
+    parameters?: Record<string, Json>;
+    /** The view to read, or the branch to change. Default: `main`. */
+    at?: string;
+    /** The query fails with `behind` when its result cannot contain this commit */
+    minCommit?: string;
+    timeoutMs?: number;
+    maxRows?: number;
+    /** The message of the commit of a mutation */
+    message?: string;
+    /** Names the run, so that it can be cancelled */
+    id?: string;
+    /** Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed */
+    waitForVectors?: boolean;
+}
+
+/** A run of a stored query. */
+export interface RunGraphQuery {
+    /** JSON values, which take the declared types. A string is accepted for every type. */
+    parameters?: Record<string, Json>;
+    /** The view to read, or the branch to change. Default: `main`. */
+    at?: string;
+    /** The view whose text of the query runs. Default: `at`. A token that is limited to queries always runs the text of `main`. */
+    definedAt?: string;
+    /** The query fails with `behind` when its result cannot contain this commit */
+    minCommit?: string;
+    timeoutMs?: number;
+    maxRows?: number;
+    /** The message of the commit of a mutation */
+    message?: string;
+    /** Names the run, so that it can be cancelled */
+    id?: string;
+    /** Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed */
+    waitForVectors?: boolean;
+}
+
 /** The queries that run now, the oldest first. */
 export interface RunningQueries {
     queries: RunningQuery[];
@@ -1499,14 +1557,16 @@ export interface RunningQuery {
     changes?: string;
 }
 
-/** A query of the graph. */
+/** A query of the graph. Each of its parameters needs a type, a value, or both. */
 export interface SaveGraphQuery {
-    /** A query that only reads */
+    /** A query that writes if and only if its kind is `mutation` */
     cypher: string;
-    /** JSON values; `{"$date": "2026-01-31"}` is a date */
+    /** JSON values; `{"$date": "2026-01-31"}` is a date. That of a parameter with a type is its default; the others are constants. */
     parameters?: Record<string, Json>;
-    /** `saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
-    kind?: "saved" | "watched" | "check";
+    /** The parameters that a caller gives, with their types in the schema language, such as `[String]?` */
+    types?: Record<string, string>;
+    /** `saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind?: "saved" | "watched" | "check" | "mutation";
     description?: string;
 }
 
@@ -1552,6 +1612,8 @@ export interface SchemaPlan {
     details: SchemaPlanStep[];
     /** The first rows that prevent each step */
     refusals: Violation[];
+    /** The stored queries of the branch that no longer work after it, each with its name as the place. They do not prevent it. Absent: none, or after a request to apply it. */
+    brokenQueries?: Violation[];
     /** Executes the migration, after a request to apply it */
     operation?: Operation;
 }
@@ -1625,6 +1687,7 @@ export interface Self {
     right: "read" | "write" | "administer";
     graphs?: string[];
     branches?: string;
+    queries?: string[];
 }
 
 /** A session of a browser, whose secret is only in its cookie. */
@@ -1721,6 +1784,8 @@ export interface Token {
     /** The graphs that the token sees, as far as they exist. Absent: all graphs. */
     graphs?: string[];
     branches?: string;
+    /** The stored queries to which the token is limited. Absent: it is not limited. */
+    queries?: string[];
     issuer: string;
     createdAt: string;
     expiresAt?: string;

@@ -142,6 +142,13 @@ const CreateToken = () => (
             right: form.get("right"),
             ...(words(form.get("graphs")).length > 0 ? { graphs: words(form.get("graphs")) } : {}),
             ...(form.get("branches") ? { branches: String(form.get("branches")).trim() } : {}),
+            ...(form.get("queries")
+                ? {
+                      queries: String(form.get("queries"))
+                          .split(",")
+                          .map((each) => each.trim()),
+                  }
+                : {}),
             ...valid(form),
         })}
     >
@@ -162,6 +169,8 @@ const CreateToken = () => (
             Writes only to branches that begin with, for example <code>agent/</code>
         </label>
         <input id="branches" name="branches" />
+        <label htmlFor="queries">Only runs these stored queries, with commas (empty: no such limit)</label>
+        <input id="queries" name="queries" />
     </Create>
 );
 
@@ -218,7 +227,9 @@ export function AccessView() {
                                 key: each.id,
                                 cells: [
                                     <b>{each.name}</b>,
-                                    each.right,
+                                    each.queries
+                                        ? `${each.right}, only ${each.queries.join(", ") || "no query"}`
+                                        : each.right,
                                     each.graphs?.join(", ") ?? "all",
                                     each.branches ? `${each.branches}*` : "all",
                                     <Time of={each.createdAt} />,

@@ -17,18 +17,23 @@ const kinds = [
     },
 ];
 
+const mutation = { value: "mutation", name: "Mutation", meaning: "It changes the graph when it is run by its name." };
+
 export function SaveButton({
     graph,
     branch,
     cypher,
     parameters,
     title,
+    writes,
 }: {
     graph: string;
     branch: string;
     cypher: string;
     parameters: Record<string, Json>;
     title: string;
+    /** Whether the query changes the graph, so that it can only be a mutation. */
+    writes: boolean;
 }) {
     const [open, setOpen] = useState(false);
     const [error, setError] = useState<Error | null>(null);
@@ -37,8 +42,12 @@ export function SaveButton({
         const form = new FormData(event.currentTarget);
         try {
             const path = `${graphPath(graph)}/queries/${encodeURIComponent(String(form.get("name")).trim())}`;
+            const typed = Object.keys(parameters).map((name) => [name, String(form.get(`$${name}`)).trim()] as const);
+            const types = Object.fromEntries(typed.filter(([, type]) => type !== ""));
+            // an empty field of the editor is no default
+            const values = Object.entries(parameters).filter(([name, value]) => value !== "" || !(name in types));
             await request("PUT", `${path}?on=${encodeURIComponent(branch)}`, {
-                body: { cypher, parameters, kind: form.get("kind") },
+                body: { cypher, parameters: Object.fromEntries(values), types, kind: form.get("kind") },
                 key: newKey(),
             });
             await client.invalidateQueries();
@@ -60,15 +69,27 @@ export function SaveButton({
                         <input id="query-name" name="name" required maxLength={100} autoFocus defaultValue={title} />
                         <fieldset>
                             <legend>Use</legend>
-                            {kinds.map(({ value, name, meaning }) => (
+                            {(writes ? [mutation] : kinds).map(({ value, name, meaning }, at) => (
                                 <label key={value}>
-                                    <input type="radio" name="kind" value={value} defaultChecked={value === "saved"} />
+                                    <input type="radio" name="kind" value={value} defaultChecked={at === 0} />
                                     <span>
                                         <b>{name}</b> <span className="muted">{meaning}</span>
                                     </span>
                                 </label>
                             ))}
                         </fieldset>
+                        {Object.keys(parameters).map((name) => (
+                            <label key={name} className="stored-field">
+                                <span>
+                                    Type of <code>${name}</code>, if callers give it
+                                </span>
+                                <input
+                                    name={`$${name}`}
+                                    placeholder="such as String, I64 or Date?; empty: a constant"
+                                    spellCheck={false}
+                                />
+                            </label>
+                        ))}
                         {error && <Failure error={error} />}
                         <div className="row">
                             <Button primary type="submit">

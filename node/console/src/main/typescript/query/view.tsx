@@ -289,6 +289,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                             cypher={tab.text}
                             title={tab.text.trim() === "" ? "" : title(tab.text)}
                             parameters={parameterValues(tab, parameters)}
+                            writes={checked?.writes ?? false}
                         />
                         {result?.running ? (
                             <Button onClick={stop}>

@@ -51,6 +51,15 @@ function Steps({ plan }: { plan: SchemaPlan }) {
                     ))}
                 </ul>
             )}
+            {plan.brokenQueries && (
+                <ul aria-label="Stored queries that the change breaks" tabIndex={0}>
+                    {plan.brokenQueries.map((each) => (
+                        <li key={each.place}>
+                            <Chip tone={TONES.checked}>breaks</Chip> <code>{each.place}</code> {each.problem}
+                        </li>
+                    ))}
+                </ul>
+            )}
         </>
     );
 }

@@ -32,6 +32,8 @@ import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.imports.ImportCommand;
 import dev.hedgerow.cli.query.SearchCommand;
+import dev.hedgerow.cli.query.GqCommands;
+import dev.hedgerow.cli.query.StoredCommands;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.HelpLayout;
 import dev.hedgerow.cli.session.Options;
@@ -99,6 +101,7 @@ final class CommandTree {
             case "doctor" -> new DoctorCommands(session);
             case "find", "queries", "query", "shell" -> new QueryCommands(session);
             case "freshness", "warm" -> new FreshnessCommands(session);
+            case "gq" -> new GqCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
             case "erase", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
@@ -113,6 +116,7 @@ final class CommandTree {
             case "schema" -> new SchemaCommands(session);
             case "search" -> new SearchCommand(session);
             case "status", "version" -> new NodeCommands(session);
+            case "stored" -> new StoredCommands(session);
             case "table" -> new TableCommands(session);
             case "tag" -> new TagCommands(session);
             case "token" -> new TokenCommands(session);

@@ -378,7 +378,7 @@ class CommandsTest {
         assertThat(run("check", "run", "g@dev")).isEqualTo(4);
 
         assertThat(out()).isEqualTo("FAILED  priced\n  sku\n  tea\n");
-        assertThat(node.asked().getLast()).contains("RETURN 1", "\"at\":\"co_1\"");
+        assertThat(node.asked().getLast()).contains("/queries/priced/run", "\"at\":\"co_1\"");
     }
 
     @Test

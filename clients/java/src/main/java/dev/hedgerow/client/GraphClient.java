@@ -2,7 +2,6 @@ package dev.hedgerow.client;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
@@ -103,37 +102,9 @@ public final class GraphClient {
         return transport.put(path, rules, History.Branch.class);
     }
 
-    /** All checks, watched and saved queries of a view, read at one commit. */
-    public GraphQuery.GraphQueries savedQueries(Optional<String> at) {
-        GraphQuery.GraphQueries page = savedQueries(at, Optional.empty());
-        var all = new ArrayList<>(page.queries());
-        while (page.next().isPresent()) {
-            page = savedQueries(Optional.of(page.commit()), page.next());
-            all.addAll(page.queries());
-        }
-        return new GraphQuery.GraphQueries(page.graph(), page.commit(), all, Optional.empty());
-    }
-
-    private GraphQuery.GraphQueries savedQueries(Optional<String> at, Optional<String> after) {
-        Paths path = Paths.graph(graph, "/queries").with("at", at).with("after", after);
-        return transport.get(path.toString(), GraphQuery.GraphQueries.class);
-    }
-
-    /** Adds or replaces a query of a branch, as one commit. */
-    public GraphQuery.GraphQueries saveQuery(
-            String branch, String name, GraphQuery.SaveGraphQuery query) {
-        return transport.put(queryPath(branch, name), query, GraphQuery.GraphQueries.class);
-    }
-
-    /** Deletes a query of a branch, as one commit. */
-    public GraphQuery.GraphQueries deleteQuery(String branch, String name) {
-        return transport.delete(queryPath(branch, name), null, GraphQuery.GraphQueries.class);
-    }
-
-    private String queryPath(String branch, String name) {
-        return Paths.graph(graph, "/queries/" + Paths.segment(name))
-                .with("on", Optional.of(branch))
-                .toString();
+    /** The stored queries of the graph, and {@code .gq} files. */
+    public StoredQueries stored() {
+        return new StoredQueries(transport, graph);
     }
 
     /** The history of a branch, newest first. */
@@ -204,14 +175,6 @@ public final class GraphClient {
 
     public QueryResult query(Query query) {
         return transport.post(path("/query"), query, null, QueryResult.class);
-    }
-
-    /**
-     * Runs a query whose parameters and results name the types that JSON lacks, as saved queries
-     * do: {@code {"$date": "2026-01-31"}} is a date.
-     */
-    public QueryResult typedQuery(Query query) {
-        return transport.post(path("/query?values=typed"), query, null, QueryResult.class);
     }
 
     /** Runs a query whose rows are read while the node computes them; the caller closes it. */

@@ -1,6 +1,5 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.ResponseLines;
@@ -24,7 +23,7 @@ public final class QueryRows implements AutoCloseable {
         this.header = read(next(), FirstLine.class).header();
     }
 
-    static QueryRows open(Transport transport, String path, Query query) {
+    static QueryRows open(Transport transport, String path, Record query) {
         var request =
                 Transport.posting(transport.request(path), query)
                         .header("Accept", "application/x-ndjson");

@@ -59,7 +59,7 @@ public final class VersionVectors {
     /** Whether a version has every vector that a view has for its texts. */
     @SuppressWarnings(
             "ReferenceEquality") // equal tables of different versions would be compared value by
-                                 // value
+    // value
     boolean isCurrent(GraphVersion version, GraphView view) {
         VectorFill fill = version.fill();
         return fill == null

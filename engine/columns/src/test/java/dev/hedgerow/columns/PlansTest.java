@@ -119,7 +119,12 @@ class PlansTest {
         var deadline = environment.clock().deadline(Duration.ofMinutes(1));
         return TestEngine.run(
                         cypher.prepare(
-                                query, data, Set.of("none"), deadline, ResourceAccount.UNLIMITED),
+                                query,
+                                Cypher.Language.CYPHER,
+                                data,
+                                Set.of("none"),
+                                deadline,
+                                ResourceAccount.UNLIMITED),
                         data,
                         PARAMETERS)
                 .rows();

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.batch.BatchedQuery;
+import dev.hedgerow.cypher.gq.GqFile;
 import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.parser.CypherParser;
 import dev.hedgerow.cypher.parser.QueryMode;
@@ -27,6 +28,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +114,43 @@ public final class Cypher {
         this.procedures = procedures;
     }
 
+    /** The language of a query. */
+    public enum Language {
+        CYPHER,
+        /** Edition 2 of OmniGraph's {@code .gq}; the text declares exactly one query. */
+        GQ2
+    }
+
+    /**
+     * A query of a {@code .gq} file.
+     *
+     * @param types of its parameters, in the schema language
+     * @param text the declaration alone, which begins at {@code line} and {@code column} of the
+     *     file
+     */
+    public record Declaration(
+            String name,
+            Map<String, String> types,
+            Optional<String> description,
+            boolean isUpdate,
+            String text,
+            int line,
+            int column) {
+        /** The text after as much white space as makes its positions those of the file. */
+        public String placedText() {
+            return "\n".repeat(line - 1) + " ".repeat(column - 1) + text;
+        }
+    }
+
+    /**
+     * The queries of a {@code .gq} file of edition 2; at least one.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for a syntax error
+     */
+    public static List<Declaration> declarations(String gq) {
+        return GqFile.declarations(gq);
+    }
+
     /** Loads the grammar. Otherwise the first query does, which takes about a second. */
     public void loadGrammar() {
         var deadline = environment.clock().deadline(PREPARATION);
@@ -189,6 +228,7 @@ public final class Cypher {
     public PreparedQuery prepare(String text, GraphData graph) {
         return prepare(
                 text,
+                Language.CYPHER,
                 graph,
                 Set.of(),
                 environment.clock().deadline(PREPARATION),
@@ -205,29 +245,85 @@ public final class Cypher {
      */
     public PreparedQuery prepare(
             String text,
+            Language language,
             GraphData graph,
             Set<String> blanks,
             Deadline deadline,
             ResourceAccount account) {
+        return parsed(
+                text,
+                language,
+                graph.vocabulary(),
+                deadline,
+                account,
+                (statement, mode, budget) ->
+                        statement instanceof Definition definition
+                                ? new PreparedQuery(
+                                        Planned.NOTHING,
+                                        definition,
+                                        null,
+                                        UsedNames.NONE,
+                                        mode,
+                                        environment)
+                                : prepare(
+                                        statement,
+                                        mode,
+                                        graph,
+                                        new Statistics(graph, blanks, budget),
+                                        budget));
+    }
+
+    /**
+     * Checks a query against a schema, without a plan.
+     *
+     * @return the type of each property that it uses, by a name such as {@code Person.age}, as far
+     *     as its patterns show the labels
+     * @throws dev.hedgerow.kernel.HedgerowException those of {@link #prepare}
+     */
+    public Map<String, String> analyze(
+            String text,
+            Language language,
+            GraphVocabulary vocabulary,
+            Deadline deadline,
+            ResourceAccount account) {
+        return parsed(
+                text,
+                language,
+                vocabulary,
+                deadline,
+                account,
+                (statement, _, budget) ->
+                        statement instanceof Definition
+                                ? Map.of()
+                                : QueryAnalyzer.check(
+                                                query(statement), vocabulary, procedures, budget)
+                                        .properties()
+                                        .types(vocabulary));
+    }
+
+    private interface Phase<T> {
+        T apply(Statement statement, QueryMode mode, Budget budget);
+    }
+
+    private <T> T parsed(
+            String text,
+            Language language,
+            GraphVocabulary vocabulary,
+            Deadline deadline,
+            ResourceAccount account,
+            Phase<T> next) {
         var budget =
                 new Budget(
                         environment.clock(), deadline, Long.MAX_VALUE, new Cancellation(), account);
         long treeBytes = Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());
         account.reserve(treeBytes);
         try {
-            QueryMode.Text parts = QueryMode.of(text);
-            Statement statement = CypherParser.parse(parts.query(), budget);
-            if (statement instanceof Definition definition) {
-                return new PreparedQuery(
-                        Planned.NOTHING,
-                        definition,
-                        null,
-                        UsedNames.NONE,
-                        parts.mode(),
-                        environment);
+            if (language == Language.GQ2) {
+                return next.apply(
+                        GqFile.translate(text, vocabulary, budget), QueryMode.RUN, budget);
             }
-            return prepare(
-                    statement, parts.mode(), graph, new Statistics(graph, blanks, budget), budget);
+            QueryMode.Text parts = QueryMode.of(text);
+            return next.apply(CypherParser.parse(parts.query(), budget), parts.mode(), budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
@@ -237,14 +333,17 @@ public final class Cypher {
         }
     }
 
+    private static Query query(Statement statement) {
+        return statement instanceof Statement.Hinted hinted ? hinted.query() : (Query) statement;
+    }
+
     private PreparedQuery prepare(
             Statement statement,
             QueryMode mode,
             GraphData graph,
             Statistics statistics,
             Budget budget) {
-        Query query =
-                statement instanceof Statement.Hinted hinted ? hinted.query() : (Query) statement;
+        Query query = query(statement);
         QueryAnalyzer.Analysis analysis =
                 QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
         BatchedQuery batches = null;

@@ -1,8 +1,11 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.Violation;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The labels, relationship types and property names of a graph, to find misspelt names. */
 public interface GraphVocabulary {
@@ -35,6 +38,59 @@ public interface GraphVocabulary {
     /** The declared indexes and constraints. */
     default List<SchemaRule> rules() {
         return List.of();
+    }
+
+    /** The node type with a name; empty for an interface, and in an open graph. */
+    default Optional<DeclaredType> nodeType(String name) {
+        return Optional.empty();
+    }
+
+    /** The relationship type with a name, once for each pair of ends; empty in an open graph. */
+    default List<DeclaredType> edgeTypes(String name) {
+        return List.of();
+    }
+
+    /**
+     * A node or edge type of a schema.
+     *
+     * @param ends the names of an edge's source and target types; empty for a node type
+     * @param isMulti whether parallel edges have generated ids
+     */
+    record DeclaredType(
+            String name,
+            List<String> ends,
+            boolean isMulti,
+            List<DeclaredProperty> key,
+            List<DeclaredProperty> properties) {
+        public boolean isNode() {
+            return ends.isEmpty();
+        }
+
+        public Optional<DeclaredProperty> property(String wanted) {
+            return properties.stream().filter(each -> each.name().equals(wanted)).findFirst();
+        }
+    }
+
+    /**
+     * A property of a declared type.
+     *
+     * @param type in the schema language, without {@code ?}
+     * @param defaultValue as queries see it
+     * @param model the embedding model that {@code @embed} names
+     */
+    record DeclaredProperty(
+            String name,
+            String type,
+            boolean nullable,
+            Optional<Object> defaultValue,
+            Optional<String> model,
+            ValueCheck check) {}
+
+    /** The rules of a property that need no other value. Thread-safe. */
+    @FunctionalInterface
+    interface ValueCheck {
+        /** Why a value of a query cannot be stored; empty if it can. */
+        Optional<Violation> problem(@Nullable Object value);
     }
 
     /** The vocabulary of a graph without a schema. */

@@ -329,7 +329,13 @@ class HostileQueriesTest {
         Deadline deadline = clock.deadline(timeout);
         try {
             PreparedQuery query =
-                    cypher.prepare(text, on, Set.of(), deadline, ResourceAccount.UNLIMITED);
+                    cypher.prepare(
+                            text,
+                            Cypher.Language.CYPHER,
+                            on,
+                            Set.of(),
+                            deadline,
+                            ResourceAccount.UNLIMITED);
             Duration left = deadline.left(clock);
             var limits = new QueryLimits(left.toMillis() < 1 ? Duration.ofMillis(1) : left, MEMORY);
             query.run(on, new LinkedHashMap<>(), limits, _ -> true);

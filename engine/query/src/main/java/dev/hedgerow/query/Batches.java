@@ -207,7 +207,8 @@ final class Batches implements PreparedQuery.Transactions {
         QueryRequest whole = call.request();
         var request =
                 new QueryRequest(
-                        whole.cypher(),
+                        whole.text(),
+                        whole.language(),
                         parameters,
                         whole.minCommit(),
                         limits,

@@ -31,7 +31,12 @@ final class PlanCache {
             Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 
     private record Key(
-            GraphId graph, int schema, long statistics, String text, Set<String> blanks) {}
+            GraphId graph,
+            int schema,
+            long statistics,
+            String text,
+            Cypher.Language language,
+            Set<String> blanks) {}
 
     PlanCache(Cypher cypher) {
         this.cypher = cypher;
@@ -43,10 +48,11 @@ final class PlanCache {
             QueryRequest request,
             Deadline deadline,
             ResourceAccount account) {
-        String text = request.cypher();
+        String text = request.text();
         Set<String> blanks = blanks(request.parameters());
         if (version.schema().version() == MergedVersion.PRIVATE_SCHEMA) {
-            return cypher.prepare(text, version.data(), blanks, deadline, account);
+            return cypher.prepare(
+                    text, request.language(), version.data(), blanks, deadline, account);
         }
 
         var key =
@@ -55,10 +61,13 @@ final class PlanCache {
                         version.schema().version(),
                         version.data().statisticsClass(),
                         text,
+                        request.language(),
                         blanks);
         PreparedQuery plan = plans.getIfPresent(key);
         if (plan == null) {
-            plan = cypher.prepare(text, version.data(), blanks, deadline, account);
+            plan =
+                    cypher.prepare(
+                            text, request.language(), version.data(), blanks, deadline, account);
             if (text.length() + blanks.stream().mapToLong(String::length).sum() <= TEXT_MAX) {
                 plans.put(key, plan);
             }

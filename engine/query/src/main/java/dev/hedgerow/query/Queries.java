@@ -3,7 +3,9 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.ObservedSchema;
+import dev.hedgerow.columns.SchemaValues;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.embeddings.Model;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
@@ -14,6 +16,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -24,8 +27,10 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
+import dev.hedgerow.query.compare.Breakage;
 import dev.hedgerow.query.embedding.EmbedOperation;
 import dev.hedgerow.query.embedding.EmbeddingQueue;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
@@ -330,17 +335,39 @@ public final class Queries {
     }
 
     /**
-     * Fails unless a query is valid and only reads. Runs nothing.
+     * Plans a query for the newest commit of a view, and runs nothing.
      *
-     * @throws HedgerowException CYPHER_INVALID; INVALID_REQUEST for a query that changes the graph
+     * @throws HedgerowException CYPHER_INVALID
      */
-    public void requireRead(Graph graph, ViewAddress at, QueryRequest request) {
-        executor.requireRead(graph, at, request);
+    public PreparedQuery prepare(Graph graph, ViewAddress at, QueryRequest request) {
+        return executor.prepare(graph, at, request);
     }
 
-    /** Whether a version has everything that a query names. Runs nothing. */
-    public boolean isValid(Graph graph, GraphVersion version, QueryRequest request) {
-        return executor.isValid(graph, version, request);
+    /** The names of the parameters in a Cypher text, in their order. */
+    public List<String> parameters(String cypher) {
+        return executor.cypher().parameters(cypher);
+    }
+
+    /**
+     * Why a query that works with one schema does not with another; empty if it does, or was
+     * invalid before. It needs no graph in memory.
+     *
+     * @param account of a caller that was {@linkplain #admit admitted}
+     */
+    public Optional<String> breakage(
+            QueryRequest request, Schema before, Schema after, ResourceAccount account) {
+        Deadline deadline = clock.deadline(request.limits().timeout());
+        return Breakage.of(
+                schema ->
+                        executor.cypher()
+                                .analyze(
+                                        request.text(),
+                                        request.language(),
+                                        SchemaValues.vocabulary(schema),
+                                        deadline,
+                                        account),
+                before,
+                after);
     }
 
     /** Whether a query has rows on the second version. It ends at the first one. */

@@ -242,6 +242,7 @@ final class QueryExecutor {
                                         each ->
                                                 cypher.prepare(
                                                         text,
+                                                        request.language(),
                                                         each.data(),
                                                         Set.of(),
                                                         call.deadline(),
@@ -376,22 +377,12 @@ final class QueryExecutor {
         return query;
     }
 
-    void requireRead(Graph graph, ViewAddress at, QueryRequest request) {
-        var _ = admitted(call(graph, at, request), call -> prepareRead(call, version(call, at)));
+    PreparedQuery prepare(Graph graph, ViewAddress at, QueryRequest request) {
+        return admitted(call(graph, at, request), call -> prepare(call, version(call, at)));
     }
 
-    boolean isValid(Graph graph, GraphVersion version, QueryRequest request) {
-        var at = new ViewAddress.AtCommit(version.commit());
-        Call call = call(graph, at, request);
-        try {
-            var _ = admitted(call, each -> prepareRead(each, version));
-            return true;
-        } catch (HedgerowException e) {
-            if (e.failure() == Failure.CYPHER_INVALID) {
-                return false;
-            }
-            throw e;
-        }
+    Cypher cypher() {
+        return cypher;
     }
 
     boolean hasRows(Graph graph, GraphVersion version, QueryRequest request) {
@@ -412,7 +403,8 @@ final class QueryExecutor {
     Comparison compare(Graph graph, Comparison.Versions versions, QueryRequest request, int limit) {
         var both = request.limits().withTimeout(request.limits().timeout().multipliedBy(2));
         var longer =
-                new QueryRequest(request.cypher(), request.parameters(), Optional.empty(), both)
+                new QueryRequest(request.text(), request.parameters(), Optional.empty(), both)
+                        .in(request.language())
                         .chargedTo(request.owner());
         return pinned(graph, versions.to(), longer, call -> compare(call, versions, limit));
     }

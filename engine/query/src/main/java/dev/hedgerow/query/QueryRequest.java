@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.slow.QueryText;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to run a Cypher query: text, parameters, view and limits.
+ * A request to run a query: text, parameters, view and limits.
  *
  * @param minCommit a commit that the result has to contain
  * @param merged a branch; the query then sees the state after a merge of it, which is not stored
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param owner the token whose share of memory and CPU it uses; empty for the node itself
  */
 public record QueryRequest(
-        String cypher,
+        String text,
+        Cypher.Language language,
         Map<String, @Nullable Object> parameters,
         Optional<CommitTimestamp> minCommit,
         Limits limits,
@@ -27,14 +29,16 @@ public record QueryRequest(
         String owner) {
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryRequest(
-            String cypher,
+            String text,
+            Cypher.Language language,
             Map<String, @Nullable Object> parameters,
             Optional<CommitTimestamp> minCommit,
             Limits limits,
             Optional<String> merged,
             Optional<String> id,
             String owner) {
-        this.cypher = cypher;
+        this.text = text;
+        this.language = language;
         this.parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
         this.minCommit = minCommit;
         this.limits = limits;
@@ -43,33 +47,46 @@ public record QueryRequest(
         this.owner = owner;
     }
 
-    /** A query without an id. */
+    /** A Cypher query without an id. */
     public QueryRequest(
             String cypher,
             Map<String, @Nullable Object> parameters,
             Optional<CommitTimestamp> minCommit,
             Limits limits) {
-        this(cypher, parameters, minCommit, limits, Optional.empty(), Optional.empty(), "");
+        this(
+                cypher,
+                Cypher.Language.CYPHER,
+                parameters,
+                minCommit,
+                limits,
+                Optional.empty(),
+                Optional.empty(),
+                "");
     }
 
     /** The text on one line, with {@code ?} for each number and string, which can be private. */
     public String withoutValues() {
-        return QueryText.withoutValues(cypher);
+        return QueryText.withoutValues(text);
+    }
+
+    /** The same text as a query of another language. */
+    public QueryRequest in(Cypher.Language other) {
+        return new QueryRequest(text, other, parameters, minCommit, limits, merged, id, owner);
     }
 
     /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {
-        return new QueryRequest(cypher, parameters, minCommit, limits, merged, name, owner);
+        return new QueryRequest(text, language, parameters, minCommit, limits, merged, name, owner);
     }
 
     /** The same query on the state after a merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
-        return new QueryRequest(cypher, parameters, minCommit, limits, branch, id, owner);
+        return new QueryRequest(text, language, parameters, minCommit, limits, branch, id, owner);
     }
 
     /** The same query at the expense of a token. */
     public QueryRequest chargedTo(String token) {
-        return new QueryRequest(cypher, parameters, minCommit, limits, merged, id, token);
+        return new QueryRequest(text, language, parameters, minCommit, limits, merged, id, token);
     }
 
     /**

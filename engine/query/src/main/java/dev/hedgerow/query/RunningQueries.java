@@ -78,7 +78,7 @@ public final class RunningQueries {
      * @throws HedgerowException ALREADY_EXISTS when a running query has the id of the request
      */
     Entry begin(Graph graph, QueryRequest request, Cancellation cancellation) {
-        String text = request.cypher();
+        String text = request.text().strip();
         var entry =
                 new Entry(
                         new RunningQuery(

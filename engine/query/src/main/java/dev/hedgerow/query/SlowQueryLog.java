@@ -135,7 +135,7 @@ public final class SlowQueryLog {
     }
 
     private static void log(Entry entry, long nanos) {
-        String text = entry.request.cypher().strip();
+        String text = entry.request.text().strip();
         LOG.log(
                 Level.INFO,
                 () ->
@@ -151,7 +151,7 @@ public final class SlowQueryLog {
     }
 
     private void add(Entry entry, PreparedQuery plan, long nanos) {
-        String text = entry.request.cypher();
+        String text = entry.request.text().strip();
         boolean isLong = text.length() > TEXT_MAX;
         String shown = QueryText.withoutValues(isLong ? text.substring(0, TEXT_MAX) : text);
         var key = new Key(entry.graph.entry().tenant(), entry.graph.id(), shown);

@@ -12,6 +12,9 @@ import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
 import dev.hedgerow.query.transaction.Workspace;
+import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.Values;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -107,9 +110,7 @@ final class Update {
     private Workspace.Signature signature() {
         WriteAccess.Author signer = Objects.requireNonNull(author);
         return new Workspace.Signature(
-                signer,
-                isReplayable(signer) ? text() : call.request().cypher(),
-                call.isOfSession());
+                signer, isReplayable(signer) ? text() : call.request().text(), call.isOfSession());
     }
 
     /** Only a client that has chosen the key can send it again. */
@@ -119,7 +120,20 @@ final class Update {
 
     /** Tells a query with its parameters from others, for an idempotency key. */
     private String text() {
-        return call.request().cypher() + "\n" + new TreeMap<>(call.request().parameters());
+        var parameters = new TreeMap<String, @Nullable Object>();
+        call.request()
+                .parameters()
+                .forEach((name, value) -> parameters.put(name, printable(value)));
+        return call.request().text() + "\n" + parameters;
+    }
+
+    /** The text of a blob has only its length. */
+    private static @Nullable Object printable(@Nullable Object value) {
+        return switch (value) {
+            case Blob blob -> Values.toJson(blob, false);
+            case List<?> list -> list.stream().<@Nullable Object>map(Update::printable).toList();
+            case null, default -> value;
+        };
     }
 
     private Draft<Result> execute(Call admitted) {

@@ -6,11 +6,16 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.PropertyValidator;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.Tuple;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,8 @@ public final class RowCheck {
     private static final int SMALL = 16;
 
     private static final int ID_MAX = 255;
+    private static final Pattern EPOCH_DAY = Pattern.compile("-?[0-9]{1,7}");
+    private static final Pattern EPOCH_MILLISECOND = Pattern.compile("-?[0-9]{1,15}");
 
     private final EntityType type;
     private final Map<String, PropertyValidator> columns = new LinkedHashMap<>();
@@ -268,13 +275,19 @@ public final class RowCheck {
     /**
      * Parses the values of the type's key, as an edge has them for its ends.
      *
-     * @param raw one value for each property of the key, or a generated id
+     * @param given one value for each property of the key, a generated id, or an id as OmniGraph
+     *     writes it: for a composite key a JSON array in a string, and for a date or a time the
+     *     text of its epoch day or millisecond
      * @param place the position for violations
      */
-    public KeyOutcome key(List<Object> raw, String place) {
+    public KeyOutcome key(List<Object> given, String place) {
         if (hasId) {
-            return id(raw, place);
+            return id(given, place);
         }
+        List<Object> raw =
+                key.size() > 1 && given.size() == 1 && given.getFirst() instanceof String id
+                        ? parts(id)
+                        : given;
         var violations = new ArrayList<Violation>();
         if (raw.size() != key.size()) {
             String names = String.join(", ", type.key().stream().map(Property::name).toList());
@@ -287,7 +300,12 @@ public final class RowCheck {
         }
         var values = new ArrayList<Object>(raw.size());
         for (int i = 0; i < raw.size(); i++) {
-            Object value = key.get(i).read(raw.get(i), place, violations::add);
+            Object value =
+                    key.get(i)
+                            .read(
+                                    withTime(key.get(i).property(), raw.get(i)),
+                                    place,
+                                    violations::add);
             if (value != null) {
                 values.add(value);
             }
@@ -296,6 +314,28 @@ public final class RowCheck {
             keySize(values, place, violations);
         }
         return violations.isEmpty() ? new Key(values) : new RefusedKey(violations);
+    }
+
+    /** The values in an id that is a JSON array; else the id alone. */
+    public static List<Object> parts(String id) {
+        Optional<JsonTree> json = id.startsWith("[") ? JsonTree.parse(id) : Optional.empty();
+        return json.isPresent()
+                        && json.get().root() instanceof List<?> parts
+                        && parts.stream().allMatch(Objects::nonNull)
+                ? List.copyOf(parts)
+                : List.of(id);
+    }
+
+    private static Object withTime(Property property, Object raw) {
+        boolean isDate = property.type() == ValueType.Scalar.DATE;
+        if (!(isDate || property.type() == ValueType.Scalar.DATE_TIME)
+                || !(raw instanceof String text)
+                || !(isDate ? EPOCH_DAY : EPOCH_MILLISECOND).matcher(text).matches()
+                || Values.typed(property, raw, "") instanceof Values.Typed) {
+            return raw;
+        }
+        long number = Long.parseLong(text);
+        return (isDate ? LocalDate.ofEpochDay(number) : Instant.ofEpochMilli(number)).toString();
     }
 
     private KeyOutcome id(List<Object> raw, String place) {

@@ -75,6 +75,16 @@ public final class Schemas {
         return schema;
     }
 
+    /**
+     * A property that belongs to no type, such as a parameter of a query.
+     *
+     * @param type as the schema language writes it, such as {@code [I32]?}
+     * @throws HedgerowException SCHEMA_INVALID
+     */
+    public static Property property(String name, String type) {
+        return SchemaCompiler.property(name, type);
+    }
+
     /** The schema as canonical text in the schema language. Parsing it gives the same types. */
     public static String print(Schema schema) {
         return Printer.print(schema);

@@ -69,6 +69,9 @@ public record Schema(
      * @param steps the steps of the migration. Empty if nothing changes.
      * @param details what the steps do to stored rows. Empty after a request to apply it.
      * @param refusals the first rows that prevent each step
+     * @param brokenQueries the stored queries of the branch that no longer work after it, each with
+     *     its name as the place. They do not prevent it. Absent: none, or after a request to apply
+     *     it.
      * @param operation executes the migration, after a request to apply it
      */
     @SchemaName("SchemaPlan")
@@ -80,6 +83,7 @@ public record Schema(
             List<String> steps,
             List<Step> details,
             List<Violation> refusals,
+            Optional<List<Violation>> brokenQueries,
             Optional<Operation> operation) {}
 
     /**
@@ -105,9 +109,14 @@ public record Schema(
     /**
      * The graphs with the same plan. Without steps and refusals, they have the schema already.
      *
+     * @param brokenQueries the stored queries that no longer work after it. Absent: none.
      * @param graphs their names
      */
-    public record GraphPlan(List<String> steps, List<Violation> refusals, List<String> graphs) {}
+    public record GraphPlan(
+            List<String> steps,
+            List<Violation> refusals,
+            Optional<List<Violation>> brokenQueries,
+            List<String> graphs) {}
 
     /**
      * The plans of a page of graphs. {@code next} is the position of the next page.
@@ -121,7 +130,7 @@ public record Schema(
             private final Map<List<?>, GraphPlan> first = new LinkedHashMap<>();
 
             public void add(GraphPlan plan) {
-                List<?> key = List.of(plan.steps(), plan.refusals());
+                List<?> key = List.of(plan.steps(), plan.refusals(), plan.brokenQueries());
                 first.putIfAbsent(key, plan);
                 names.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(plan.graphs());
             }
@@ -133,6 +142,7 @@ public record Schema(
                                 new GraphPlan(
                                         each.getValue().steps(),
                                         each.getValue().refusals(),
+                                        each.getValue().brokenQueries(),
                                         names.getOrDefault(each.getKey(), List.of())))
                         .toList();
             }

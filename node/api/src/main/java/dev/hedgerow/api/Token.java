@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param right {@code write} includes {@code read}. {@code administer} includes both, and the
  *     deletion of graphs and the administration of tokens.
  * @param graphs the graphs that the token sees, as far as they exist. Absent: all graphs.
+ * @param queries the stored queries to which the token is limited. Absent: it is not limited.
  */
 public record Token(
         String id,
@@ -22,6 +23,7 @@ public record Token(
         @Constraint(oneOf = {"read", "write", "administer"}) String right,
         Optional<List<String>> graphs,
         Optional<String> branches,
+        Optional<List<String>> queries,
         String issuer,
         Instant createdAt,
         Optional<Instant> expiresAt) {
@@ -44,7 +46,8 @@ public record Token(
             String tenant,
             @Constraint(oneOf = {"read", "write", "administer"}) String right,
             Optional<List<String>> graphs,
-            Optional<String> branches) {}
+            Optional<String> branches,
+            Optional<List<String>> queries) {}
 
     /** A session of a browser, whose secret is only in its cookie. */
     public record Session(Instant expiresAt) {}
@@ -59,6 +62,8 @@ public record Token(
      *     empty list means none.
      * @param branches the prefix of branches that the token can write, such as {@code agent/}.
      *     Default: all branches. An empty text means none.
+     * @param queries names of stored queries. The token can then only run these, on its {@code
+     *     graphs}, with their text of {@code main}. A mutation also needs the right {@code write}.
      * @param validSeconds default: never expires
      */
     public record CreateToken(
@@ -66,6 +71,7 @@ public record Token(
             @Constraint(oneOf = {"read", "write", "administer"}) Optional<String> right,
             @Constraint(max = 100) Optional<List<String>> graphs,
             Optional<String> branches,
+            @Constraint(max = 1000) Optional<List<String>> queries,
             @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds) {}
 
     /** A request to sign in, with either a one-time code or an access token. */

@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Bearer tokens. The store contains only their SHA-256. A token has 256 random bits, so looking up
@@ -70,7 +72,7 @@ public final class AccessTokens {
     }
 
     /** The row of a session has the id of its token after the fields of a token. */
-    private static final int TOKEN_FIELDS = 9;
+    private static final int TOKEN_FIELDS = 10;
 
     private final Store store;
     private final Environment environment;
@@ -136,9 +138,32 @@ public final class AccessTokens {
     /**
      * The holder of the token.
      *
-     * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired
+     * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired; FORBIDDEN
+     *     if it is limited to stored queries. So every port and route refuses such a token, unless
+     *     it asks for {@link #anyCaller}.
      */
     public Principal caller(String secret) {
+        Principal principal = anyCaller(secret);
+        if (principal.scope().queries().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
+                            .formatted(principal.actor()),
+                    Map.of(
+                            "actor",
+                            principal.actor(),
+                            "needs",
+                            "a token that is not limited to queries"));
+        }
+        return principal;
+    }
+
+    /**
+     * The holder of the token, who may be limited to stored queries.
+     *
+     * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired
+     */
+    public Principal anyCaller(String secret) {
         Optional<Reader.Entry> row;
         try (var snapshot = store.snapshot()) {
             row = snapshot.get(key(secret));
@@ -319,7 +344,8 @@ public final class AccessTokens {
                 token.created().toEpochMilli(),
                 token.expires().map(Instant::toEpochMilli).orElse(null),
                 token.scope().graphs().map(AccessTokens::encode).orElse(null),
-                token.scope().branches().orElse(null));
+                token.scope().branches().orElse(null),
+                token.scope().queries().map(names -> Tuple.of(names.toArray())).orElse(null));
     }
 
     private static Tuple encode(NavigableSet<GraphId> graphs) {
@@ -329,8 +355,13 @@ public final class AccessTokens {
     private static AccessToken decode(Tuple row) {
         var scope =
                 new Scope(
-                        row.isNull(7) ? Optional.empty() : Optional.of(graphs(row.tuple(7))),
-                        row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)));
+                        row.isNull(7)
+                                ? Optional.empty()
+                                : Optional.of(set(row.tuple(7), GraphId::new)),
+                        row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)),
+                        row.isNull(9)
+                                ? Optional.empty()
+                                : Optional.of(set(row.tuple(9), name -> name)));
         return new AccessToken(
                 row.string(0),
                 row.string(1),
@@ -344,11 +375,11 @@ public final class AccessTokens {
                         : Optional.of(Instant.ofEpochMilli(row.number(6))));
     }
 
-    private static NavigableSet<GraphId> graphs(Tuple values) {
-        var graphs = new TreeSet<GraphId>();
-        for (int i = 0; i < values.size(); i++) {
-            graphs.add(new GraphId(values.string(i)));
+    private static <T> NavigableSet<T> set(Tuple texts, Function<String, T> element) {
+        var set = new TreeSet<T>();
+        for (int i = 0; i < texts.size(); i++) {
+            set.add(element.apply(texts.string(i)));
         }
-        return graphs;
+        return set;
     }
 }

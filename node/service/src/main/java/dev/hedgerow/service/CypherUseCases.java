@@ -8,6 +8,7 @@ import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
@@ -96,7 +97,7 @@ public final class CypherUseCases {
                             principal.actor(),
                             request.message()
                                     .orElseGet(() ->
-                                            SessionTransaction.shortened(request.query().cypher())),
+                                            SessionTransaction.shortened(request.query().text())),
                             principal
                                     .own(request.key())
                                     .map(text -> new IdempotencyKey(text, clock.instant())));
@@ -109,6 +110,12 @@ public final class CypherUseCases {
                         access);
         answer.command()
                 .ifPresent(command -> {
+                    if (principal.scope().queries().isPresent()) {
+                        // only a row that was written past the checks of saving has such a text
+                        throw HedgerowException.of(
+                                Failure.FORBIDDEN,
+                                "A stored query cannot change indexes, constraints or databases");
+                    }
                     boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
                     var _ =
                             commands.execute(

@@ -1,8 +1,7 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -13,22 +12,25 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.service.review.ReviewEffects;
+import dev.hedgerow.service.stored.GqFiles;
+import dev.hedgerow.service.stored.ParameterBinder;
+import dev.hedgerow.service.stored.QueryValidator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +39,11 @@ import org.jspecify.annotations.Nullable;
  * query is versioned with the branch on which it was saved, as nodes are.
  */
 public final class GraphQueryUseCases {
-    private static final int NAME_MAX = 100;
-    private static final int CYPHER_MAX = 65_536;
-    private static final int DESCRIPTION_MAX = 2_000;
-
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final ReviewUseCases reviews;
     private final Queries queries;
+    private final QueryValidator validator;
 
     GraphQueryUseCases(
             ServiceDependencies serviceDependencies,
@@ -54,45 +53,88 @@ public final class GraphQueryUseCases {
         this.authorizer = authorizer;
         this.reviews = reviews;
         this.queries = serviceDependencies.queries();
+        this.validator = new QueryValidator(queries);
     }
 
     /** What a query is for. */
     public enum Kind {
-        /** People run it. */
+        /** People and programs run it. It only reads. */
         SAVED,
         /** A review shows how its result changes. */
         WATCHED,
         /** It must have no rows; a merge that gives it rows needs a reason. */
-        CHECK
+        CHECK,
+        /** People and programs run it. It writes. */
+        MUTATION
+    }
+
+    /**
+     * The parameters of a query.
+     *
+     * @param types of those that a caller gives, in the schema language
+     * @param values JSON, in which {@code {"$date": "2026-01-31"}} is a date: the defaults of
+     *     parameters with a type, and the constant values of the others
+     */
+    public record Parameters(Map<String, String> types, Map<String, @Nullable Object> values) {
+        // not compact: javac drops the parameters' nullness from a compact constructor
+        public Parameters(Map<String, String> types, Map<String, @Nullable Object> values) {
+            this.types = Collections.unmodifiableMap(new LinkedHashMap<>(types));
+            this.values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+        }
     }
 
     /**
      * A query that belongs to a graph.
      *
-     * @param parameters JSON values; {@code {"$date": "2026-01-31"}} is a date
+     * @param text empty for a caller who may only run it
      * @param commit that saved it
      */
     public record SavedQuery(
             String name,
             Kind kind,
-            String cypher,
-            Map<String, @Nullable Object> parameters,
+            Cypher.Language language,
+            String text,
+            Parameters parameters,
             Optional<String> description,
             CommitTimestamp commit) {
-        // not compact: javac drops the parameters' nullness from a compact constructor
-        public SavedQuery(
-                String name,
-                Kind kind,
-                String cypher,
-                Map<String, @Nullable Object> parameters,
-                Optional<String> description,
-                CommitTimestamp commit) {
-            this.name = name;
-            this.kind = kind;
-            this.cypher = cypher;
-            this.parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
-            this.description = description;
-            this.commit = commit;
+        /**
+         * The request that runs it with some arguments.
+         *
+         * @param typed whether the given JSON has values such as {@code {"$date": "2026-01-31"}}
+         * @throws HedgerowException INVALID_REQUEST if they do not fit the declared parameters
+         */
+        public QueryRequest request(
+                Map<String, @Nullable Object> given,
+                boolean typed,
+                Optional<CommitTimestamp> minCommit,
+                QueryRequest.Limits limits) {
+            return new QueryRequest(
+                            text,
+                            ParameterBinder.bind(name, parameters, given, typed),
+                            minCommit,
+                            limits)
+                    .in(language);
+        }
+
+        /** A request without arguments, which can only be planned. */
+        public QueryRequest unbound() {
+            return new QueryRequest(
+                            text, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE)
+                    .in(language);
+        }
+
+        /** Only what a caller needs to run it. */
+        private SavedQuery signature() {
+            var defaults = new LinkedHashMap<>(parameters.values());
+            defaults.keySet().retainAll(parameters.types().keySet());
+            return new SavedQuery(
+                    name,
+                    kind,
+                    language,
+                    "",
+                    new Parameters(parameters.types(), defaults),
+                    description,
+                    commit);
         }
     }
 
@@ -103,21 +145,114 @@ public final class GraphQueryUseCases {
         }
     }
 
-    /** The queries after the given one, ordered by name. */
+    /**
+     * The queries after the given one, ordered by name. A token that is limited to queries gets the
+     * signatures of its own.
+     */
     public QueryPage list(
             Principal principal, String graph, ViewAddress at, Optional<String> after, int limit) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "list queries", graph);
-        try (GraphView view = open.view(at)) {
-            return new QueryPage(
-                    open.entry().name(), view.commit(), GraphQueries.list(view, after, limit));
+        try (GraphView view = open.view(readable(principal, at))) {
+            List<SavedQuery> found =
+                    principal
+                            .scope()
+                            .queries()
+                            .map(names ->
+                                    names.tailSet(after.orElse(""), false).stream()
+                                            .flatMap(name -> GraphQueries.find(view, name).stream())
+                                            .limit(limit)
+                                            .map(SavedQuery::signature)
+                                            .toList())
+                            .orElseGet(() -> GraphQueries.list(view, after, limit));
+            return new QueryPage(open.entry().name(), view.commit(), found);
         }
+    }
+
+    /**
+     * Others may be able to write any other branch, and older commits have texts that were
+     * withdrawn.
+     */
+    private static ViewAddress readable(Principal principal, ViewAddress definitions) {
+        if (principal.scope().queries().isPresent() && !definitions.equals(ViewAddress.MAIN)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s has only the queries of main, not those of '%s'"
+                            .formatted(principal.actor(), definitions),
+                    Map.of("actor", principal.actor()));
+        }
+        return definitions;
+    }
+
+    /** A query to run, with the id of its graph, whose name can change before it runs. */
+    public record Found(GraphId graph, SavedQuery query) {}
+
+    /**
+     * Finds a query that the caller may run. A branch has that of its newest commit, also if a
+     * release is pinned.
+     *
+     * @param at the view on which it will run
+     * @param definedAt the view that has its text; if empty {@code at}, or main for a token that is
+     *     limited to queries
+     * @throws HedgerowException NOT_FOUND; FORBIDDEN
+     */
+    public Found find(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress at,
+            Optional<ViewAddress> definedAt) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        GraphQueries.checkName(name);
+        Optional<NavigableSet<String>> allowed = principal.scope().queries();
+        if (allowed.filter(names -> !names.contains(name)).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not run the query '%s'; 'hedgerow token self' names those that it may"
+                            .formatted(principal.actor(), name),
+                    Map.of("actor", principal.actor()));
+        }
+        ViewAddress definitions =
+                readable(principal, definedAt.orElse(allowed.isPresent() ? ViewAddress.MAIN : at));
+        try (GraphView view = open.view(definitions)) {
+            return new Found(
+                    open.id(),
+                    GraphQueries.find(view, name)
+                            .orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.NOT_FOUND,
+                                            "The graph %s has no query '%s' at %s; 'hedgerow stored list' shows its queries"
+                                                    .formatted(
+                                                            open.entry().name(),
+                                                            name,
+                                                            definitions))));
+        }
+    }
+
+    /**
+     * One query of a {@code .gq} file, which is not stored. Its errors have positions in the file.
+     *
+     * @param name may be empty if the file has only one
+     * @throws HedgerowException CYPHER_INVALID; INVALID_REQUEST; NOT_FOUND
+     */
+    public Found find(
+            Principal principal, String graph, String text, int edition, Optional<String> name) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Cypher.Declaration declaration = GqFiles.select(parse(principal, text, edition), name);
+        return new Found(open.id(), GqFiles.query(declaration, declaration.placedText()));
+    }
+
+    private List<Cypher.Declaration> parse(Principal principal, String text, int edition) {
+        return queries.admit(
+                principal.account(),
+                QueryRequest.Limits.INTERACTIVE.timeout(),
+                _ -> GqFiles.parse(text, edition));
     }
 
     /**
      * Saves a query as one commit of a branch, or replaces it.
      *
      * @param query its commit has no meaning
-     * @throws HedgerowException CYPHER_INVALID; INVALID_REQUEST for a query that changes the graph;
+     * @throws HedgerowException CYPHER_INVALID; INVALID_REQUEST for a wrong kind or parameter;
      *     LIMIT_EXCEEDED
      */
     public QueryPage put(
@@ -127,31 +262,57 @@ public final class GraphQueryUseCases {
             SavedQuery query,
             Optional<String> key) {
         Graph open = authorizer.commit(principal, "save a query", graph, branch);
-        limit("name", query.name(), NAME_MAX);
-        limit("text", query.cypher(), CYPHER_MAX);
-        query.description().ifPresent(text -> limit("description", text, DESCRIPTION_MAX));
-        if (query.name().isBlank()) {
-            throw invalid("The name of the query is empty");
+        QueryValidator.checkRoom(open, branch, List.of(query));
+        validator.check(principal, open, branch, query);
+        return saved(principal, open, branch, List.of(query), key);
+    }
+
+    /**
+     * Saves all queries of a {@code .gq} file as one commit, or none. They replace those with their
+     * names.
+     *
+     * @throws HedgerowException as {@link #put}, with positions in the file
+     */
+    public QueryPage putFile(
+            Principal principal,
+            String graph,
+            String branch,
+            String text,
+            int edition,
+            Optional<String> key) {
+        Graph open = authorizer.commit(principal, "save a query", graph, branch);
+        List<Cypher.Declaration> declarations = parse(principal, text, edition);
+        List<SavedQuery> all =
+                declarations.stream().map(each -> GqFiles.query(each, each.text())).toList();
+        QueryValidator.checkRoom(open, branch, all);
+        declarations.forEach(each ->
+                validator.check(principal, open, branch, GqFiles.query(each, each.placedText())));
+        return saved(principal, open, branch, all, key);
+    }
+
+    private QueryPage saved(
+            Principal principal,
+            Graph graph,
+            String branch,
+            List<SavedQuery> all,
+            Optional<String> key) {
+        List<Row> rows = all.stream().map(GraphQueries::upsert).toList();
+        String message =
+                all.size() == 1
+                        ? "Save the query '%s'".formatted(all.getFirst().name())
+                        : "Save %d queries".formatted(all.size());
+        CommitTimestamp commit =
+                written(principal, graph, branch, rows, message, key).orThrow().commit();
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(commit))) {
+            return new QueryPage(
+                    graph.entry().name(),
+                    commit,
+                    all.stream()
+                            .map(SavedQuery::name)
+                            .sorted()
+                            .flatMap(name -> GraphQueries.find(view, name).stream())
+                            .toList());
         }
-        var at = new ViewAddress.Head(branch);
-        queries.requireRead(open, at, ReviewEffects.request(principal, query));
-        try (GraphView view = open.view(at)) {
-            if (GraphQueries.count(view) >= GraphQueries.MAX
-                    && GraphQueries.find(view, query.name()).isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.LIMIT_EXCEEDED,
-                        "The graph %s has %,d queries, which is the limit: delete some first"
-                                .formatted(open.entry().name(), GraphQueries.MAX));
-            }
-        }
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        values.put("name", query.name());
-        values.put("kind", query.kind().name().toLowerCase(Locale.ROOT));
-        values.put("cypher", query.cypher());
-        values.put("parameters", query.parameters().isEmpty() ? null : query.parameters());
-        values.put("description", query.description().orElse(null));
-        String message = "Save the query '%s'".formatted(query.name());
-        return written(principal, open, branch, write(RowOperation.UPSERT, values), message, key);
     }
 
     /**
@@ -163,8 +324,12 @@ public final class GraphQueryUseCases {
             Principal principal, String graph, String branch, String name, Optional<String> key) {
         Graph open = authorizer.commit(principal, "delete a query", graph, branch);
         String message = "Delete the query '%s'".formatted(name);
-        Row.NodeRow row = write(RowOperation.DELETE, Map.of("name", name));
-        return written(principal, open, branch, row, message, key);
+        Row row = GraphQueries.deletion(name);
+        WriteOutcome outcome = written(principal, open, branch, List.of(row), message, key);
+        if (outcome instanceof WriteOutcome.Rejected) {
+            throw missing(open, name);
+        }
+        return new QueryPage(open.entry().name(), outcome.orThrow().commit(), List.of());
     }
 
     private static HedgerowException missing(Graph graph, String name) {
@@ -173,47 +338,22 @@ public final class GraphQueryUseCases {
                 "The graph %s has no query '%s'".formatted(graph.entry().name(), name));
     }
 
-    private static Row.NodeRow write(RowOperation operation, Map<String, @Nullable Object> values) {
-        return new Row.NodeRow(
-                new SourceLocation("query", 1),
-                operation,
-                Schema.QUERIES,
-                Optional.empty(),
-                Optional.empty(),
-                values);
-    }
-
-    /** Writes the row. Returns the query, or no query after a deletion. */
-    private QueryPage written(
+    private WriteOutcome written(
             Principal principal,
             Graph graph,
             String branch,
-            Row.NodeRow row,
+            List<Row> rows,
             String message,
             Optional<String> key) {
         var clock = serviceDependencies.environment().clock();
-        WriteOutcome outcome =
-                graph.write(
-                        new WriteRequest(
-                                branch,
-                                List.of(row),
-                                Optional.empty(),
-                                message,
-                                principal.actor(),
-                                principal
-                                        .own(key)
-                                        .map(text -> new IdempotencyKey(text, clock.instant()))));
-        String name = String.valueOf(row.values().get("name"));
-        if (row.op() == RowOperation.DELETE && outcome instanceof WriteOutcome.Rejected) {
-            throw missing(graph, name);
-        }
-        WriteOutcome.Committed committed = outcome.orThrow();
-        try (GraphView view = graph.view(new ViewAddress.AtCommit(committed.commit()))) {
-            return new QueryPage(
-                    graph.entry().name(),
-                    committed.commit(),
-                    GraphQueries.find(view, name).stream().toList());
-        }
+        return graph.write(
+                new WriteRequest(
+                        branch,
+                        rows,
+                        Optional.empty(),
+                        message,
+                        principal.actor(),
+                        principal.own(key).map(text -> new IdempotencyKey(text, clock.instant()))));
     }
 
     /** The second version of a comparison. */
@@ -301,7 +441,7 @@ public final class GraphQueryUseCases {
         List<SavedQuery> all = GraphQueries.all(graph, address, commit);
         if (request.names().isEmpty()) {
             return all.stream()
-                    .filter(query -> query.kind() != Kind.SAVED)
+                    .filter(query -> query.kind() == Kind.CHECK || query.kind() == Kind.WATCHED)
                     .sorted(Comparator.comparing(SavedQuery::kind).reversed())
                     .toList();
         }
@@ -330,16 +470,12 @@ public final class GraphQueryUseCases {
     /** A query that does not belong to the graph. */
     public static SavedQuery text(String cypher, Map<String, @Nullable Object> parameters) {
         return new SavedQuery(
-                "", Kind.SAVED, cypher, parameters, Optional.empty(), CommitTimestamp.ZERO);
-    }
-
-    private static void limit(String what, String text, int max) {
-        if (text.length() > max) {
-            throw invalid("The %s of a query has at most %,d characters".formatted(what, max));
-        }
-    }
-
-    private static HedgerowException invalid(String sentence) {
-        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+                "",
+                Kind.SAVED,
+                Cypher.Language.CYPHER,
+                cypher,
+                new Parameters(Map.of(), parameters),
+                Optional.empty(),
+                CommitTimestamp.ZERO);
     }
 }

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.schema.Schema;
@@ -22,6 +23,7 @@ import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.UnfinishedChange;
+import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -112,6 +114,7 @@ public final class SchemaUseCases {
      * @param result the version after the migration; the same if nothing changes
      * @param steps in order; empty if nothing changes
      * @param details of each step that changes the schema; empty after a request to apply it
+     * @param brokenQueries the stored queries that it breaks; empty after a request to apply it
      */
     public record PlannedMigration(
             String graph,
@@ -119,10 +122,12 @@ public final class SchemaUseCases {
             int version,
             int result,
             List<String> steps,
-            List<SchemaMigrationResult.Assessment> details) {
+            List<SchemaMigrationResult.Assessment> details,
+            List<Violation> brokenQueries) {
         public PlannedMigration {
             steps = List.copyOf(steps);
             details = List.copyOf(details);
+            brokenQueries = List.copyOf(brokenQueries);
         }
 
         /** The first rows that prevent each step. */
@@ -181,7 +186,38 @@ public final class SchemaUseCases {
                 .admit(
                         principal.account(),
                         PLAN_TIMEOUT,
-                        account -> account.bind(() -> plan(open, requested, rowsMax)));
+                        account ->
+                                account.bind(() ->
+                                        withBrokenQueries(
+                                                open,
+                                                requested,
+                                                plan(open, requested, rowsMax),
+                                                account)));
+    }
+
+    private PlannedMigration withBrokenQueries(
+            Graph graph, SchemaRequest requested, PlannedMigration plan, ResourceAccount account) {
+        if (plan.details().isEmpty()) {
+            return plan;
+        }
+        List<Violation> broken;
+        try (GraphView view = graph.view(new ViewAddress.Head(requested.branch()))) {
+            broken =
+                    GraphQueries.broken(
+                            serviceDependencies.queries(),
+                            GraphQueries.all(view),
+                            view.schema(),
+                            Schemas.parse(requested.file(), requested.text()),
+                            account);
+        }
+        return new PlannedMigration(
+                plan.graph(),
+                plan.branch(),
+                plan.version(),
+                plan.result(),
+                plan.steps(),
+                plan.details(),
+                broken);
     }
 
     private PlannedMigration plan(Graph graph, SchemaRequest requested, long rowsMax) {
@@ -200,7 +236,8 @@ public final class SchemaUseCases {
                         ? preview.steps().stream()
                                 .map(step -> withErasure(graph, requested.branch(), step))
                                 .toList()
-                        : preview.steps());
+                        : preview.steps(),
+                List.of());
     }
 
     /** Adds what prevents the erasure of the values that a step drops. */
@@ -369,6 +406,7 @@ public final class SchemaUseCases {
                         Integer.parseInt(lines.get(1)),
                         Integer.parseInt(lines.get(2)),
                         lines.subList(3, lines.size()),
+                        List.of(),
                         List.of());
         Optional<OperationId> operation =
                 lines.getFirst().isEmpty()

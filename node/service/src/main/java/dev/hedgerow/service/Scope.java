@@ -13,16 +13,23 @@ import java.util.TreeSet;
  * @param graphs the accessible graphs; none for an empty set, all of the tenant if absent
  * @param branches the prefix of the branches that it can write to; none for an empty text, all if
  *     absent
+ * @param queries the names of stored queries; if present, the token can run these and do nothing
+ *     else
  */
-public record Scope(Optional<NavigableSet<GraphId>> graphs, Optional<String> branches) {
+public record Scope(
+        Optional<NavigableSet<GraphId>> graphs,
+        Optional<String> branches,
+        Optional<NavigableSet<String>> queries) {
     /** The maximum number of graphs in the scope of one token. */
     public static final int GRAPHS_MAX = 100;
 
     /** The complete tenant. */
-    public static final Scope TENANT = new Scope(Optional.empty(), Optional.empty());
+    public static final Scope TENANT =
+            new Scope(Optional.empty(), Optional.empty(), Optional.empty());
 
     public Scope {
         graphs = graphs.map(TreeSet::new);
+        queries = queries.map(TreeSet::new);
     }
 
     public boolean includes(GraphId graph) {
@@ -35,7 +42,7 @@ public record Scope(Optional<NavigableSet<GraphId>> graphs, Optional<String> bra
 
     /** Whether the scope is the complete tenant. */
     public boolean isWhole() {
-        return graphs.isEmpty() && branches.isEmpty();
+        return graphs.isEmpty() && branches.isEmpty() && queries.isEmpty();
     }
 
     /** What a scope that is not {@link #isWhole whole} allows, to follow "restricted to". */
@@ -62,7 +69,10 @@ public record Scope(Optional<NavigableSet<GraphId>> graphs, Optional<String> bra
                                     default -> some.size() + " graphs";
                                 })
                         .orElse("all graphs");
-        return which + branches.map(Scope::writable).orElse("");
+        return which
+                + branches.map(Scope::writable).orElse("")
+                + queries.map(names -> ", only %d stored queries".formatted(names.size()))
+                        .orElse("");
     }
 
     private static String writable(String prefix) {

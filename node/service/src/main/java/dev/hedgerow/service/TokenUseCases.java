@@ -8,6 +8,7 @@ import dev.hedgerow.service.AccessTokens.AccessToken;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.store.Reader;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -50,15 +51,18 @@ public final class TokenUseCases {
      * @param graphs names or ids of the accessible graphs; all if absent
      * @param branches the prefix of the branches that it can write to; all if absent, none for an
      *     empty text
+     * @param queries the stored queries to which it is limited
      */
     public record TokenRequest(
             String actor,
             AccessLevel right,
             Optional<List<String>> graphs,
             Optional<String> branches,
+            Optional<List<String>> queries,
             Optional<Duration> valid) {
         public TokenRequest {
             graphs = graphs.map(List::copyOf);
+            queries = queries.map(List::copyOf);
         }
     }
 
@@ -151,7 +155,23 @@ public final class TokenUseCases {
                                                                 name)
                                                         .id())
                                         .collect(Collectors.toCollection(TreeSet::new)));
-        return new Scope(graphs, requested.branches());
+        requested.queries().ifPresent(names -> checkQueries(requested, names));
+        return new Scope(graphs, requested.branches(), requested.queries().map(TreeSet::new));
+    }
+
+    /** The queries need not exist yet. */
+    private static void checkQueries(TokenRequest requested, List<String> names) {
+        if (requested.graphs().isEmpty()) {
+            throw invalid("A token that is limited to queries must name their graphs");
+        }
+        if (requested.right() == AccessLevel.ADMINISTER) {
+            throw invalid(
+                    "A token that is limited to queries has the right 'read', or 'write' for mutations");
+        }
+        if (names.size() > GraphQueries.MAX) {
+            throw invalid("A token names at most %,d queries".formatted(GraphQueries.MAX));
+        }
+        names.forEach(GraphQueries::checkName);
     }
 
     /** The tenant's tokens after the id, oldest first. */

@@ -59,6 +59,7 @@ class HostileClientsTest {
                             Optional.of("read"),
                             Optional.empty(),
                             Optional.empty(),
+                            Optional.empty(),
                             Optional.empty());
             String token = client.tokens().create(requested).token().orElseThrow();
             HttpRequest.Builder query =

@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Token;
@@ -70,6 +71,7 @@ class McpTest {
                                         Optional.of("write"),
                                         Optional.empty(),
                                         Optional.of("agent/"),
+                                        Optional.empty(),
                                         Optional.empty()))
                         .token()
                         .orElseThrow();
@@ -101,6 +103,16 @@ class McpTest {
                                         headers.set("Authorization", "Bearer " + token)))
                         .build();
         return McpClient.sync(transport).roundTimeout(Duration.ofMinutes(1));
+    }
+
+    private io.modelcontextprotocol.client.McpSyncClient earlierClient(String token) {
+        var transport =
+                HttpClientStreamableHttpTransport.builder(node.url().toString())
+                        .endpoint("/mcp")
+                        .addHttpRequestCustomizer((request, _, _, _, _) ->
+                                request.setHeader("Authorization", "Bearer " + token))
+                        .build();
+        return io.modelcontextprotocol.client.McpClient.sync(transport).build();
     }
 
     private CallToolResult call(McpSyncClient client, String tool, Object... arguments) {
@@ -397,18 +409,85 @@ class McpTest {
     }
 
     @Test
+    void storedQueriesAreToolsOfBothRevisions() {
+        String gq =
+                """
+                query living($city: String) @description("Who lives there") { match { $p: Person { city: $city } } return { $p.name } }
+                query move($name: String, $city: String?) { update Person set { city: $city } where name = $name }
+                query other() { match { $p: Person } return { $p } }
+                """;
+        graph.stored().save("main", new GraphQuery.GqFile(gq, 2));
+        var request =
+                new Token.CreateToken(
+                        "app",
+                        Optional.of("write"),
+                        Optional.of(List.of(name)),
+                        Optional.empty(),
+                        Optional.of(List.of("living", "move")),
+                        Optional.empty());
+        String token = person.tokens().create(request).token().orElseThrow();
+        McpSyncClient app = client(token).build();
+
+        JsonNode tools = JSON.valueToTree(app.listTools().list().tools());
+        assertThat(tools.valueStream().map(tool -> tool.get("name").asString()))
+                .containsExactly(name + "__living", name + "__move");
+        assertThat(tools.at("/0/description").asString()).isEqualTo("Who lives there");
+        assertThat(tools.at("/1/inputSchema/required")).hasToString("[\"name\"]");
+        assertThat(tools.findValuesAsString("readOnlyHint")).containsExactly("true", "false");
+        JsonNode moved =
+                content(
+                        app.tool(name + "__move")
+                                .arguments(
+                                        Map.of("name", "ann", "city", "Ulm", "_message", "moved"))
+                                .call());
+        assertThat(moved.at("/counts/Person/updated").asInt()).isEqualTo(1);
+        assertThat(content(call(app, "query", "cypher", "RETURN 1")).path("code").asString())
+                .isEqualTo("forbidden");
+        assertThat(content(call(app, "run_query", "name", "other")).path("code").asString())
+                .isEqualTo("forbidden");
+
+        try (var earlier = earlierClient(token)) {
+            earlier.initialize();
+            assertThat(earlier.listTools().tools()).hasSize(2);
+            var call =
+                    io.modelcontextprotocol.spec.McpSchema.CallToolRequest.builder(
+                            name + "__living");
+            assertThat(
+                            String.valueOf(
+                                    earlier.callTool(call.arguments(Map.of("city", "Ulm")).build())
+                                            .structuredContent()))
+                    .contains("[[ann]]");
+            assertThat(
+                            earlier.callTool(
+                                            call.arguments(Map.of("city", "Ulm", "graph", "x"))
+                                                    .build())
+                                    .isError())
+                    .isTrue();
+        }
+        McpSyncClient agent = client(agentToken).build();
+        assertThat(content(call(agent, "list_queries")).at("/queries/1/types/city").asString())
+                .isEqualTo("String?");
+        assertThat(
+                        content(
+                                        call(
+                                                agent,
+                                                "run_query",
+                                                "name",
+                                                "living",
+                                                "parameters",
+                                                Map.of("city", "Ulm")))
+                                .at("/rows/0/0")
+                                .asString())
+                .isEqualTo("ann");
+    }
+
+    @Test
     void clientsOfEarlierRevisionsGetTheSameTools() {
         Set<String> tools = new TreeSet<>();
         client(agentToken).build().listTools().list().tools().stream()
                 .map(Tool::name)
                 .forEach(tools::add);
-        var transport =
-                HttpClientStreamableHttpTransport.builder(node.url().toString())
-                        .endpoint("/mcp")
-                        .addHttpRequestCustomizer((request, _, _, _, _) ->
-                                request.setHeader("Authorization", "Bearer " + agentToken))
-                        .build();
-        try (var earlier = io.modelcontextprotocol.client.McpClient.sync(transport).build()) {
+        try (var earlier = earlierClient(agentToken)) {
             earlier.initialize();
             assertThat(
                             earlier.readResource(

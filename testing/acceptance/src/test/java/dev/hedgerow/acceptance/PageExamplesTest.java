@@ -100,6 +100,25 @@ final class PageExamplesTest {
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
     }
 
+    /**
+     * The page about stored queries continues with the graph of the one about .gq, which shows its
+     * files.
+     */
+    @Test
+    void pagesAboutStoredQueriesWorkAsWritten() throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/gq.md"));
+        for (String file : List.of("team.pg", "team.gq")) {
+            int start = page.indexOf("// " + file);
+            Files.writeString(
+                    folder.resolve(file), page.substring(start, page.indexOf("```", start)));
+        }
+        var examples = new ArrayList<>(examples("docs/gq.md"));
+        examples.addAll(examples("docs/stored-queries.md"));
+
+        assertThat(examples).hasSizeGreaterThan(10);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
     /** Bodies with a line end inside a text, other status codes and other output are problems. */
     @Test
     void wrongExampleIsAProblem() {

@@ -43,6 +43,7 @@ class SecretsTest {
                             Optional.of("read"),
                             Optional.empty(),
                             Optional.empty(),
+                            Optional.empty(),
                             Optional.empty());
             String made = client.tokens().create(requested).token().orElseThrow();
             secrets.addAll(List.of(administrator, made));

@@ -1,8 +1,9 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.GraphQuery;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.cli.query.Arguments;
+import dev.hedgerow.cli.query.StoredCommands;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.ResultTable;
@@ -63,35 +64,43 @@ public final class CheckCommands {
                     @Nullable List<String> parameters) {
         GraphClient graph = graph(address);
         Optional<GraphQuery> replaced =
-                graph.savedQueries(Optional.of(address.branch())).queries().stream()
+                graph.stored().list(Optional.of(address.branch())).queries().stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst();
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         replaced.ifPresent(old -> values.putAll(old.parameters()));
-        values.putAll(QueryCommands.values(parameters));
+        values.putAll(Arguments.values(parameters));
         var query =
                 new GraphQuery.SaveGraphQuery(
                         cypher,
                         Optional.of(values),
+                        replaced.flatMap(GraphQuery::types),
                         Optional.of(watch ? "watched" : CHECK),
                         replaced.flatMap(GraphQuery::description));
-        return session.answer(
-                graph.saveQuery(address.branch(), name, query),
-                saved -> printCommit("Saved", name, address, saved));
+        return StoredCommands.printCommit(
+                session,
+                "Saved " + name,
+                address,
+                graph.stored().save(address.branch(), name, query));
     }
 
     @Command(name = "list", description = "List the checks, and the watched and saved queries")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
-        GraphQuery.GraphQueries saved = graph(address).savedQueries(address.at());
+        GraphQuery.GraphQueries saved = graph(address).stored().list(address.at());
         Table table = Table.of("NAME", "KIND", "QUERY");
-        saved.queries().forEach(query -> table.row(query.name(), query.kind(), query.cypher()));
+        saved.queries()
+                .forEach(query ->
+                        table.row(
+                                query.name(),
+                                query.kind(),
+                                query.cypher().or(query::gq).orElse("")));
         return session.answer(saved, _ -> session.table(table, "There are no checks."));
     }
 
     @Command(name = "run", description = "Run the checks; the exit code is 4 if one fails")
     int run(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         GraphClient graph = graph(address);
-        GraphQuery.GraphQueries saved = graph.savedQueries(address.at());
+        GraphQuery.GraphQueries saved = graph.stored().list(address.at());
         var outcomes = new ArrayList<Outcome>();
         for (GraphQuery check : saved.queries()) {
             if (check.kind().equals(CHECK)) {
@@ -104,15 +113,19 @@ public final class CheckCommands {
     }
 
     private static Outcome outcome(GraphClient graph, GraphQuery check, String commit) {
-        Query query =
-                Query.builder(check.cypher())
-                        .parameters(check.parameters())
-                        .at(commit)
-                        .maxRows(ROWS_SHOWN)
-                        .readOnly(true)
-                        .build();
+        var run =
+                new GraphQuery.RunGraphQuery(
+                        Optional.empty(),
+                        Optional.of(commit),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(ROWS_SHOWN),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
         try {
-            QueryResult result = graph.typedQuery(query);
+            QueryResult result = graph.stored().run(check.name(), run);
             return new Outcome(
                     check.name(), result.rows().isEmpty(), Optional.of(result), Optional.empty());
         } catch (ClientException e) {
@@ -142,16 +155,11 @@ public final class CheckCommands {
     int delete(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name) {
-        return session.answer(
-                graph(address).deleteQuery(address.branch(), name),
-                saved -> printCommit("Deleted", name, address, saved));
-    }
-
-    private void printCommit(
-            String verb, String name, GraphAddress address, GraphQuery.GraphQueries saved) {
-        session.print(
-                "%s %s: %s@%s at %s"
-                        .formatted(verb, name, saved.graph(), address.branch(), saved.commit()));
+        return StoredCommands.printCommit(
+                session,
+                "Deleted " + name,
+                address,
+                graph(address).stored().delete(address.branch(), name));
     }
 
     private GraphClient graph(GraphAddress address) {

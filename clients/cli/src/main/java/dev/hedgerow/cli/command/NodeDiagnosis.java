@@ -192,7 +192,8 @@ final class NodeDiagnosis {
                             .formatted(
                                     self.name(),
                                     self.right(),
-                                    TokenCommands.scope(self.graphs(), self.branches())));
+                                    TokenCommands.scope(
+                                            self.graphs(), self.branches(), self.queries())));
             return true;
         } catch (ClientException e) {
             bad("token", e.detail(), "set HEDGEROW_TOKEN, or run on the node's own machine");

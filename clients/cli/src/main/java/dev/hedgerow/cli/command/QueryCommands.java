@@ -2,44 +2,33 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Query;
-import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.cli.query.Arguments;
 import dev.hedgerow.cli.query.CypherShell;
-import dev.hedgerow.cli.query.QueryCancellation;
+import dev.hedgerow.cli.query.QueryRunner;
 import dev.hedgerow.cli.query.ResultFormat;
-import dev.hedgerow.cli.query.RowPrinter;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
-import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
-import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.QueryRows;
-import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.core.JacksonException;
 
 /** {@code query}, {@code shell}, {@code queries} and {@code find}. */
 @Command
 public final class QueryCommands {
-    private static final int ROWS_ON_A_TERMINAL = 40;
 
     private final Session session;
 
@@ -93,52 +82,17 @@ public final class QueryCommands {
                     Optional<Integer> maxRows)
             throws IOException {
         String text = cypher.equals("-") ? InputFiles.standard() : cypher;
-        boolean streamed = format.isStreamed() && !session.json();
-        Query.Builder builder = Query.builder(text).parameters(values(parameters));
+        var runner = new QueryRunner(session, format);
+        Query.Builder builder = Query.builder(text).parameters(Arguments.values(parameters));
         graphAddress.at().ifPresent(builder::at);
         minCommit.ifPresent(builder::minCommit);
         timeout.ifPresent(seconds -> builder.timeout(Duration.ofMillis((long) (seconds * 1000))));
-        (streamed ? maxRows : maxRows.or(this::shown)).ifPresent(builder::maxRows);
+        runner.maxRows(maxRows).ifPresent(builder::maxRows);
         message.ifPresent(builder::message);
         merge.ifPresent(builder::merge);
-        Query query = builder.id(new Ids(session.environment()).body()).build();
-        return streamed ? stream(graphAddress, query, format) : answer(graphAddress, query, format);
-    }
-
-    private int stream(GraphAddress graphAddress, Query query, ResultFormat format)
-            throws IOException {
-        try (QueryRows rows =
-                run(query, () -> session.node().graph(graphAddress.graph()).rows(query))) {
-            new RowPrinter(session.terminal()).print(rows, format);
-        }
-        return 0;
-    }
-
-    /**
-     * The number of rows for a terminal; absent elsewhere, which gives all rows up to the node's
-     * limit.
-     */
-    private Optional<Integer> shown() {
-        boolean read = session.terminal().live() && !session.json();
-        return read ? Optional.of(ROWS_ON_A_TERMINAL) : Optional.empty();
-    }
-
-    private <T> T run(Query query, Supplier<T> call) {
-        return QueryCancellation.run(session.node(), query.id().orElseThrow(), call);
-    }
-
-    private int answer(GraphAddress graphAddress, Query query, ResultFormat format) {
-        QueryResult queryResult =
-                run(query, () -> session.node().graph(graphAddress.graph()).query(query));
-        return session.answer(
-                queryResult,
-                result -> {
-                    if (format == ResultFormat.MARKDOWN) {
-                        new RowPrinter(session.terminal()).markdown(result);
-                    } else {
-                        print(result);
-                    }
-                });
+        Query query = builder.id(runner.id()).build();
+        var graph = session.node().graph(graphAddress.graph());
+        return runner.run(() -> graph.query(query), () -> graph.rows(query));
     }
 
     @Command(
@@ -157,10 +111,13 @@ public final class QueryCommands {
                         graph.schema(graphAddress.at()),
                         history,
                         text -> {
-                            var id = new Ids(session.environment()).body();
+                            var runner = new QueryRunner(session, ResultFormat.TABLE);
                             Query query =
-                                    Query.builder(text).at(graphAddress.branch()).id(id).build();
-                            var _ = answer(graphAddress, query, ResultFormat.TABLE);
+                                    Query.builder(text)
+                                            .at(graphAddress.branch())
+                                            .id(runner.id())
+                                            .build();
+                            var _ = runner.print(() -> graph.query(query));
                             session.terminal().out().flush();
                         },
                         failure -> session.print(String.valueOf(failure.getMessage())));
@@ -218,7 +175,7 @@ public final class QueryCommands {
         var requested =
                 new FindResult.FindRequest(
                         type,
-                        Optional.of(values(where)),
+                        Optional.of(Arguments.values(where)),
                         graphAddress.at(),
                         Optional.of(limit),
                         Optional.empty());
@@ -252,33 +209,5 @@ public final class QueryCommands {
                                         CellFormat.text(row.from()),
                                         CellFormat.text(row.to())))
                 .orElseGet(() -> row.type().orElse("") + " " + CellFormat.text(row.key()));
-    }
-
-    /** Parses {@code NAME=VALUE} pairs. A value is JSON, or else text. */
-    static Map<String, @Nullable Object> values(@Nullable List<String> texts) {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        for (String text : texts == null ? List.<String>of() : texts) {
-            int equals = text.indexOf('=');
-            if (equals < 1) {
-                throw UsageErrors.of("'%s' has no value: expected NAME=VALUE".formatted(text));
-            }
-            values.put(text.substring(0, equals), value(text.substring(equals + 1)));
-        }
-        return values;
-    }
-
-    private static @Nullable Object value(String text) {
-        try {
-            return JsonOutput.MAPPER.readValue(text, Object.class);
-        } catch (JacksonException e) {
-            return text;
-        }
-    }
-
-    private void print(QueryResult queryResult) {
-        if (!queryResult.columns().isEmpty()) {
-            ResultTable.table(queryResult, Integer.MAX_VALUE).print(session.terminal());
-        }
-        session.print(session.terminal().faint(ResultTable.summary(queryResult)));
     }
 }

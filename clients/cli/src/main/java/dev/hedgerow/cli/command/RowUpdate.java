@@ -3,6 +3,7 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.query.Arguments;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
@@ -113,7 +114,7 @@ final class RowUpdate {
                 properties.getOrDefault(type, List.of()).stream()
                         .map(Schema.Property::name)
                         .toList();
-        for (String name : QueryCommands.values(set).keySet()) {
+        for (String name : Arguments.values(set).keySet()) {
             if (!known.isEmpty() && !known.contains(name)) {
                 throw UsageErrors.of(
                         "%s has no property '%s': %s"
@@ -188,7 +189,7 @@ final class RowUpdate {
 
     /** Parses values as JSON, or else as text. The value of a text property is always text. */
     private Map<String, @Nullable Object> values(String of, List<String> texts) {
-        Map<String, @Nullable Object> values = QueryCommands.values(texts);
+        Map<String, @Nullable Object> values = Arguments.values(texts);
         for (String text : texts) {
             String name = text.substring(0, text.indexOf('='));
             boolean isText =

@@ -214,6 +214,7 @@ public final class SchemaCommands {
         } else {
             session.print(graphs + ":");
             plan.steps().forEach(step -> session.print("  " + step));
+            plan.brokenQueries().ifPresent(this::printBroken);
         }
         session.print("  in " + names(plan.graphs(), plan.graphs().size()));
     }
@@ -342,6 +343,12 @@ public final class SchemaCommands {
                             : plan.details().stream().map(SchemaCommands::text))
                     .forEach(step -> session.print("  " + step));
         }
+        plan.brokenQueries().ifPresent(this::printBroken);
+    }
+
+    private void printBroken(List<Violation> queries) {
+        session.print("It breaks these stored queries:");
+        queries.forEach(query -> session.print("  " + query));
     }
 
     private static String text(Schema.Step step) {

@@ -59,6 +59,11 @@ public final class TokenCommands {
                                     "The prefix of branches that it can write to; default: all")
                     Optional<String> branches,
             @Option(
+                            names = "--query",
+                            paramLabel = "NAME",
+                            description = "Limit it to running this stored query; can be repeated")
+                    @Nullable List<String> queries,
+            @Option(
                             names = "--valid",
                             paramLabel = "TIME",
                             description = "How long, such as 12h or 30d; default: never expires")
@@ -69,22 +74,23 @@ public final class TokenCommands {
                         Optional.of(right.toString()),
                         Optional.ofNullable(graphs),
                         branches,
+                        Optional.ofNullable(queries),
                         valid.map(text -> Durations.parse(text).toSeconds()));
         Token made = session.node().tokens().create(requested);
-        return session.answer(
-                made,
-                token -> {
-                    session.print(token.token().orElse(""));
-                    session.terminal()
-                            .err()
-                            .println(
-                                    "Created %s for %s, to %s %s. It is shown only now: keep it safe."
-                                            .formatted(
-                                                    token.id(),
-                                                    token.name(),
-                                                    token.right(),
-                                                    scope(token.graphs(), token.branches())));
-                });
+        return session.answer(made, this::print);
+    }
+
+    private void print(Token token) {
+        session.print(token.token().orElse(""));
+        session.terminal()
+                .err()
+                .println(
+                        "Created %s for %s, to %s %s. It is shown only now: keep it safe."
+                                .formatted(
+                                        token.id(),
+                                        token.name(),
+                                        token.right(),
+                                        scope(token.graphs(), token.branches(), token.queries())));
     }
 
     @Command(name = "list", description = "List the tokens, without their secrets")
@@ -96,7 +102,7 @@ public final class TokenCommands {
                     token.id(),
                     token.name(),
                     token.right(),
-                    scope(token.graphs(), token.branches()),
+                    scope(token.graphs(), token.branches(), token.queries()),
                     token.issuer(),
                     TextFormat.moment(Optional.of(token.createdAt())),
                     token.expiresAt().isEmpty() ? "never" : TextFormat.moment(token.expiresAt()));
@@ -125,14 +131,22 @@ public final class TokenCommands {
                                                 s.name(),
                                                 s.tenant(),
                                                 s.right(),
-                                                scope(s.graphs(), s.branches()))));
+                                                scope(s.graphs(), s.branches(), s.queries()))));
     }
 
-    static String scope(Optional<List<String>> graphs, Optional<String> branches) {
+    static String scope(
+            Optional<List<String>> graphs,
+            Optional<String> branches,
+            Optional<List<String>> queries) {
         return graphs.map(names -> names.isEmpty() ? "no graph" : String.join(", ", names))
                         .orElse("all graphs")
                 + branches.map(prefix ->
                                 prefix.isEmpty() ? ", no branch" : ", branches " + prefix + "*")
+                        .orElse("")
+                + queries.map(names ->
+                                names.isEmpty()
+                                        ? ", no query"
+                                        : ", only the queries " + String.join(", ", names))
                         .orElse("");
     }
 

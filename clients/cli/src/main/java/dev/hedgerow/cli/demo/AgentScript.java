@@ -57,6 +57,7 @@ final class AgentScript {
                                         Optional.of("write"),
                                         Optional.of(List.of(GRAPH)),
                                         Optional.of("agent/"),
+                                        Optional.empty(),
                                         Optional.empty()))
                         .token()
                         .orElseThrow();

@@ -1,20 +1,26 @@
 package dev.hedgerow.columns.read;
 
 import dev.hedgerow.columns.SchemaRules;
+import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The names of a schema. An interface is a label of all types that implement it. */
-record SchemaVocabulary(Schema schema) implements GraphVocabulary {
+public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     @Override
     public boolean isClosed() {
         return true;
@@ -53,6 +59,52 @@ record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     @Override
     public List<SchemaRule> rules() {
         return SchemaRules.of(schema);
+    }
+
+    @Override
+    public Optional<DeclaredType> nodeType(String name) {
+        return schema.node(name)
+                .filter(_ -> !Schema.isSystem(name))
+                .map(type -> declared(type, List.of(), false));
+    }
+
+    @Override
+    public List<DeclaredType> edgeTypes(String name) {
+        return schema.edges(name).stream()
+                .filter(type -> type.declaredName().equals(name))
+                .map(type ->
+                        declared(
+                                type,
+                                List.of(type.from().name(), type.to().name()),
+                                type.isMulti()))
+                .toList();
+    }
+
+    private static DeclaredType declared(EntityType type, List<String> ends, boolean isMulti) {
+        RowCheck check = RowCheck.of(type);
+        return new DeclaredType(
+                type.declaredName(),
+                ends,
+                isMulti,
+                type.key().stream().map(each -> declared(each, check)).toList(),
+                type.properties().stream().map(each -> declared(each, check)).toList());
+    }
+
+    private static DeclaredProperty declared(Property property, RowCheck check) {
+        return new DeclaredProperty(
+                property.name(),
+                property.type().toString(),
+                property.nullable(),
+                property.defaultValue().map(new ColumnType(property.type())::visible),
+                property.embedding().flatMap(Property.Embedding::model),
+                value -> {
+                    Map<String, @Nullable Object> row = new HashMap<>();
+                    row.put(property.name(), RawValues.of(property.type(), value));
+                    return check.check(row, "", RowCheck.Mode.PARTIAL)
+                                    instanceof RowCheck.Refused refused
+                            ? Optional.of(refused.violations().getFirst())
+                            : Optional.empty();
+                });
     }
 
     private static Set<String> names(List<Property> properties) {

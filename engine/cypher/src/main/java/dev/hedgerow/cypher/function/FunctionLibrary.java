@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,12 @@ public final class FunctionLibrary {
 
     /** A value of {@code MERGE}, as the graph would store it. */
     public static final String AS_STORED = "as stored";
+
+    /**
+     * Calls its first argument, a {@link ScalarFunction.Body} of another front end, with the
+     * others.
+     */
+    public static final String APPLY = "apply body";
 
     /** Other names of functions, most of them from GQL. */
     public static final Map<String, String> ALIASES =
@@ -81,6 +88,12 @@ public final class FunctionLibrary {
                     SCALARS.put(signature.name(), new ScalarFunction(false, body));
                 };
         EntityFunctions.registerOperators(operators);
+        operators.add(
+                APPLY + "(body: ANY, ...)",
+                "",
+                (context, a) ->
+                        Arguments.require(ScalarFunction.Body.class, APPLY, a[0])
+                                .call(context, Arrays.copyOfRange(a, 1, a.length)));
         operators.add(
                 IS_TYPED + "(value: ANY, type: TYPE)",
                 "",

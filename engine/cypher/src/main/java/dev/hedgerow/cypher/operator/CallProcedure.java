@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.operator;
 
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
@@ -14,6 +16,7 @@ import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.SearchProcedures;
 import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -24,9 +27,13 @@ import org.jspecify.annotations.Nullable;
  * Calls a procedure for each row.
  *
  * @param results the slots for its columns; null for a column that is not used
+ * @param position of the call, for its errors
  */
 public record CallProcedure(
-        Procedure procedure, List<CompiledExpression> arguments, List<Result> results)
+        Procedure procedure,
+        List<CompiledExpression> arguments,
+        List<Result> results,
+        Position position)
         implements Step {
     public CallProcedure {
         arguments = List.copyOf(arguments);
@@ -107,13 +114,17 @@ public record CallProcedure(
                 for (CompiledExpression argument : arguments) {
                     values.add(argument.evaluator().value(execution, in, row));
                 }
-                rows =
-                        Call.rows(
-                                procedure,
-                                values,
-                                execution,
-                                memory,
-                                text -> execution.remark(CallProcedure.this, text));
+                try {
+                    rows =
+                            Call.rows(
+                                    procedure,
+                                    values,
+                                    execution,
+                                    memory,
+                                    text -> execution.remark(CallProcedure.this, text));
+                } catch (HedgerowException e) {
+                    throw CypherError.placed(e, position);
+                }
                 return true;
             }
         };

@@ -387,7 +387,7 @@ public final class QueryPlanner {
         if (procedure.isUpdate()) {
             steps.add(new ReadAll());
         }
-        steps.add(new CallProcedure(procedure, arguments, results));
+        steps.add(new CallProcedure(procedure, arguments, results, call.position()));
         if (procedure.isUpdate()) {
             steps.add(new ReadAll());
         }

@@ -175,6 +175,9 @@ final class ExpressionAnalyzer {
                     "A %s has no properties; take an element first.".formatted(type));
         }
         names.checkProperty(property.property(), type, property.position());
+        if (property.target() instanceof Variable(String variable, _)) {
+            names.properties().add(variable, property.property());
+        }
     }
 
     private void binary(BinaryOperation operation, Variables variables) {

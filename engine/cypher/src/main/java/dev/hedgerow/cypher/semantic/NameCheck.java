@@ -22,6 +22,7 @@ final class NameCheck {
     private final Map<List<Object>, Set<String>> known = new HashMap<>();
     private final Set<Use> uses = new LinkedHashSet<>();
     private final Set<String> written = new HashSet<>();
+    private final UsedProperties properties = new UsedProperties();
 
     NameCheck(GraphVocabulary vocabulary) {
         this.vocabulary = vocabulary;
@@ -43,6 +44,10 @@ final class NameCheck {
     /** Records a name that the query can add to an open graph. */
     void addWritten(String name) {
         written.add(name);
+    }
+
+    UsedProperties properties() {
+        return properties;
     }
 
     UsedNames used() {

@@ -39,6 +39,7 @@ final class PatternAnalyzer {
     private void check(List<Pattern> patterns, Variables variables, boolean predicate) {
         var relationships = new HashSet<String>();
         for (Pattern pattern : patterns) {
+            names.properties().add(pattern);
             for (NodePattern node : pattern.nodes()) {
                 use(node.variable(), StaticType.NODE, variables, predicate, node.position());
             }
@@ -160,6 +161,7 @@ final class PatternAnalyzer {
      */
     void create(List<Pattern> patterns, Variables variables, boolean merge) {
         for (Pattern pattern : patterns) {
+            names.properties().add(pattern);
             for (NodePattern node : pattern.nodes()) {
                 createdNode(pattern, node, variables, merge);
                 addWritten(node.labels(), node.properties());

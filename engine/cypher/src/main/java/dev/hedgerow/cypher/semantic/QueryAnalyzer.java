@@ -30,7 +30,7 @@ public final class QueryAnalyzer {
     /**
      * @param batches for each {@code IN TRANSACTIONS}, in their order
      */
-    public record Analysis(UsedNames names, List<BatchScope> batches) {}
+    public record Analysis(UsedNames names, UsedProperties properties, List<BatchScope> batches) {}
 
     /**
      * The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery.
@@ -55,7 +55,8 @@ public final class QueryAnalyzer {
             Query query, GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
-        return new Analysis(analyzer.names.used(), List.copyOf(analyzer.batches));
+        return new Analysis(
+                analyzer.names.used(), analyzer.names.properties(), List.copyOf(analyzer.batches));
     }
 
     PatternAnalyzer patterns() {
@@ -254,6 +255,7 @@ public final class QueryAnalyzer {
             }
             case Clause.SetItem.AllProperties(var target, Expression value, _) -> {
                 variables.type(target);
+                names.properties().add(target.name(), value);
                 expressions.check(value, variables);
             }
             case Clause.SetItem.Labels(var target, var labels, _) -> {

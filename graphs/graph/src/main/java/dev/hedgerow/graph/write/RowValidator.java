@@ -234,7 +234,7 @@ public final class RowValidator {
         var ids = RowIds.of(type, row.id(), row.values());
         RowOperation rowOperation = op(row.op(), type.hasGeneratedId(), ids.isGiven());
         content(rowOperation, type, ids.values(), place)
-                .flatMap(content -> content.withKey(key(type, content, ids, place)))
+                .flatMap(content -> content.withKey(key(type, content, ids, row)))
                 .ifPresent(content ->
                         add(
                                 rowOperation,
@@ -251,7 +251,7 @@ public final class RowValidator {
         Optional<Tuple> from = end(type.from(), row.from(), place, " from");
         Optional<Tuple> to = end(type.to(), row.to(), place, " to");
         content(rowOperation, type, ids.values(), place)
-                .flatMap(content -> content.withKey(key(type, content, ids, place)))
+                .flatMap(content -> content.withKey(key(type, content, ids, row)))
                 .ifPresent(content -> {
                     if (from.isPresent() && to.isPresent()) {
                         var ref = new EdgeRef(type.number(), from.get(), to.get(), content.key());
@@ -283,7 +283,8 @@ public final class RowValidator {
     }
 
     /** The entity's own key: from its values, else from its id, else a new one. */
-    private Optional<Tuple> key(EntityType type, Content content, RowIds given, String place) {
+    private Optional<Tuple> key(EntityType type, Content content, RowIds given, Row row) {
+        String place = content.place();
         if (type.key().isEmpty()) {
             boolean generated =
                     switch (type) {
@@ -305,7 +306,12 @@ public final class RowValidator {
             }
             values.add(value);
         }
-        Optional<Violation> contradiction = given.contradiction(type, values, place);
+        Optional<Violation> contradiction =
+                given.contradiction(
+                        type,
+                        values,
+                        place,
+                        id -> RowIds.isExported(rowMapper, type, row, values, id));
         contradiction.ifPresent(violations::add);
         return contradiction.isPresent()
                 ? Optional.empty()

@@ -1,6 +1,8 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Body;
 import dev.hedgerow.schema.language.Syntax.Declaration;
 import dev.hedgerow.schema.language.Syntax.EdgeSyntax;
@@ -11,7 +13,13 @@ import dev.hedgerow.schema.language.Syntax.PropertySyntax;
 import dev.hedgerow.schema.language.Token.Kind;
 import dev.hedgerow.schema.language.TokenStream.SyntaxError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +33,18 @@ final class Parser {
     private final TypeParser types;
     private final AnnotationParser marks;
 
+    /**
+     * Whether the text begins with {@code omnigraph}, and so has the defaults of that system. The
+     * syntax tree spells them out.
+     */
+    private boolean isOmniGraph;
+
+    /**
+     * The {@code distance} of each vector of the current body that has one, by the name of its
+     * property.
+     */
+    private final Map<String, Token> distances = new HashMap<>();
+
     private Parser(List<Token> tokens, Problems problems) {
         this.problems = problems;
         this.tokenStream = new TokenStream(tokens, problems);
@@ -37,6 +57,12 @@ final class Parser {
     }
 
     private List<Declaration> file() {
+        isOmniGraph =
+                tokenStream.peek().kind() == Kind.NAME
+                        && tokenStream.peek().text().equals("omnigraph");
+        if (isOmniGraph) {
+            tokenStream.next();
+        }
         var declarations = new ArrayList<Declaration>();
         while (!tokenStream.isEnd()) {
             if (tokenStream.isDeclaration()) {
@@ -109,6 +135,14 @@ final class Parser {
         } catch (SyntaxError _) {
             tokenStream.skipToDeclaration();
         }
+        Stream<Mark> own =
+                body.properties().stream().flatMap(property -> property.marks().stream());
+        if (isOmniGraph
+                && Stream.of(header.stream(), body.rules().stream(), own)
+                        .flatMap(each -> each)
+                        .noneMatch(mark -> Set.of("key", "multi").contains(mark.name().text()))) {
+            header.add(new Mark(word("multi", name), List.of()));
+        }
         return new EdgeSyntax(name, from, to, header, body);
     }
 
@@ -124,6 +158,7 @@ final class Parser {
         Token open = tokenStream.expect("{", "to begin the properties of " + owner);
         var properties = new ArrayList<PropertySyntax>();
         var rules = new ArrayList<Mark>();
+        distances.clear();
         while (!tokenStream.accept("}")) {
             if (tokenStream.isEnd() || tokenStream.isDeclaration()) {
                 problems.report(open, "the body of %s is not closed".formatted(owner), "add `}`");
@@ -141,7 +176,82 @@ final class Parser {
                 tokenStream.skipInBody(start);
             }
         }
+        properties.forEach(property -> completeIndexes(property, rules));
         return new Body(properties, rules);
+    }
+
+    /**
+     * Gives the indexes on one property the options that its type or the dialect implies. A
+     * distance implies an index.
+     */
+    private void completeIndexes(PropertySyntax property, List<Mark> rules) {
+        Token distance = distances.get(property.name().text());
+        if (distance == null && !isOmniGraph) {
+            return;
+        }
+        Predicate<Mark> isOwn = mark -> mark.name().text().equals("index");
+        Predicate<Mark> isRule =
+                isOwn.and(mark ->
+                        mark.arguments().stream()
+                                .filter(each -> !(each instanceof Argument.Named))
+                                .map(each -> each.at().text())
+                                .toList()
+                                .equals(List.of(property.name().text())));
+        if (distance != null
+                && property.marks().stream().noneMatch(isOwn)
+                && rules.stream().noneMatch(isRule)) {
+            property.marks().add(new Mark(word("index", distance), List.of()));
+        }
+        property.marks()
+                .replaceAll(mark -> isOwn.test(mark) ? completed(mark, property, distance) : mark);
+        rules.replaceAll(mark -> isRule.test(mark) ? completed(mark, property, distance) : mark);
+    }
+
+    private Mark completed(Mark index, PropertySyntax property, @Nullable Token distance) {
+        if (distance != null) {
+            option(index, "metric")
+                    .filter(metric -> !metric.text().equals(distance.text()))
+                    .ifPresent(metric ->
+                            problems.report(
+                                    metric,
+                                    "the vector has the distance " + distance.text(),
+                                    "remove one of them"));
+            return withDefault(index, "metric", distance.text());
+        }
+        if (property.type() instanceof ValueType.VectorOf) {
+            return withDefault(index, "metric", "l2");
+        }
+        return property.type() == ValueType.Scalar.STRING
+                ? withDefault(
+                        withDefault(index, Constraint.Index.KIND, Constraint.Index.FULLTEXT),
+                        "analyzer",
+                        "english_v1")
+                : index;
+    }
+
+    private static Optional<Token> option(Mark mark, String name) {
+        return mark.arguments().stream()
+                .flatMap(each ->
+                        each instanceof Argument.Named(Token at, Argument value)
+                                        && at.text().equals(name)
+                                ? Stream.of(value.at())
+                                : Stream.empty())
+                .findFirst();
+    }
+
+    private static Mark withDefault(Mark mark, String name, String value) {
+        var arguments = new ArrayList<>(mark.arguments());
+        if (option(mark, name).isEmpty()) {
+            arguments.add(
+                    new Argument.Named(
+                            word(name, mark.name()), new Argument.Word(word(value, mark.name()))));
+        }
+        return new Mark(mark.name(), arguments);
+    }
+
+    /** A word that the text only implies, at the position of its cause. */
+    private static Token word(String text, Token cause) {
+        return new Token(Kind.NAME, text, cause.line(), cause.column());
     }
 
     private void property(List<PropertySyntax> properties, List<Mark> rules) {
@@ -156,6 +266,7 @@ final class Parser {
         try {
             tokenStream.expect(":", "and a type after " + name);
             type = types.type();
+            types.takeDistance().ifPresent(distance -> distances.put(name.text(), distance));
             nullable = tokenStream.accept("?");
             for (Mark mark : marks.marks()) {
                 (AnnotationParser.isRule(mark) ? rules : own).add(mark);

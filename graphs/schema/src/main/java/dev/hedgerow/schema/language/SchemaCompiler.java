@@ -85,6 +85,15 @@ public final class SchemaCompiler {
         return schema;
     }
 
+    /** See {@link dev.hedgerow.schema.Schemas#property}. */
+    public static Property property(String name, String text) {
+        var problems = new Problems(name);
+        Optional<Property> property =
+                TypeParser.property(name, Lexer.tokens(text, problems), problems);
+        problems.throwIfAny();
+        return property.orElseThrow();
+    }
+
     private Schema schema(List<Declaration> declarations) {
         if (declarations.size() > TYPES_MAX) {
             problems.report(

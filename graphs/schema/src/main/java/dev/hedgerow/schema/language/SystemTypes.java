@@ -39,18 +39,28 @@ public final class SystemTypes {
                     new RowDefinition(
                             List.of(
                                     property(1, "name", Scalar.STRING, false),
-                                    property(2, "cypher", Scalar.STRING, false),
+                                    property(2, "text", Scalar.STRING, false),
                                     property(3, "parameters", Scalar.JSON, true),
                                     property(
                                             4,
                                             "kind",
                                             new ValueType.Enumeration(
-                                                    List.of("saved", "watched", "check")),
+                                                    List.of(
+                                                            "saved",
+                                                            "watched",
+                                                            "check",
+                                                            "mutation")),
                                             false),
-                                    property(5, "description", Scalar.STRING, true)),
+                                    property(5, "description", Scalar.STRING, true),
+                                    property(
+                                            6,
+                                            "language",
+                                            new ValueType.Enumeration(List.of("cypher", "gq2")),
+                                            "cypher"),
+                                    property(7, "types", Scalar.JSON, true)),
                             List.of(1),
                             List.of(),
-                            new RowDefinition.NextNumbers(6, 1)),
+                            new RowDefinition.NextNumbers(8, 1)),
                     List.of());
 
     private SystemTypes() {}

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.language;
 
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
 import dev.hedgerow.schema.language.Token.Kind;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the types of properties. */
 final class TypeParser {
@@ -50,13 +52,46 @@ final class TypeParser {
 
     private final TokenStream tokenStream;
     private final Problems problems;
+    private @Nullable Token distance;
 
     TypeParser(TokenStream tokenStream, Problems problems) {
         this.tokenStream = tokenStream;
         this.problems = problems;
     }
 
+    /** A property whose type is the whole text; empty after an error. */
+    static Optional<Property> property(String name, List<Token> tokens, Problems problems) {
+        var stream = new TokenStream(tokens, problems);
+        try {
+            var parser = new TypeParser(stream, problems);
+            ValueType type = parser.type();
+            boolean nullable = stream.accept("?");
+            if (!stream.isEnd() || parser.takeDistance().isPresent()) {
+                throw stream.fail("expected only a type, such as String or [I64]?", "");
+            }
+            return Optional.of(
+                    new Property(
+                            1,
+                            name,
+                            type,
+                            nullable,
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of()));
+        } catch (TokenStream.SyntaxError _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The {@code distance} of the last {@code Vector(n, distance = "cosine")}, once. */
+    Optional<Token> takeDistance() {
+        Optional<Token> taken = Optional.ofNullable(distance);
+        distance = null;
+        return taken;
+    }
+
     ValueType type() {
+        distance = null;
         if (tokenStream.accept("[")) {
             Token at = tokenStream.peek();
             ValueType element = simple();
@@ -130,6 +165,19 @@ final class TypeParser {
         tokenStream.next();
         tokenStream.expect("(", "after Vector, as in Vector(384)");
         int size = integer("components", 1, ValueType.VectorOf.DIMENSIONS_MAX);
+        if (tokenStream.accept(",")) {
+            if (!tokenStream.peek().text().equals("distance")
+                    || !(tokenStream.peek(1).is("=") || tokenStream.peek(1).is(":"))) {
+                throw tokenStream.fail(
+                        "a Vector has no such option", "there is: distance = \"cosine\"");
+            }
+            tokenStream.next();
+            tokenStream.next();
+            if (!Set.of("cosine", "l2", "dot").contains(tokenStream.peek().text())) {
+                throw tokenStream.fail("there is no such distance", "there is: cosine, l2 or dot");
+            }
+            distance = tokenStream.next();
+        }
         tokenStream.expect(")", "after the number of components");
         return new ValueType.VectorOf(size);
     }

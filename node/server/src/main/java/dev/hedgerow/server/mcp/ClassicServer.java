@@ -1,5 +1,6 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolDescription.Effect;
 import io.modelcontextprotocol.common.McpTransportContext;
@@ -20,6 +21,7 @@ import io.modelcontextprotocol.spec.McpStatelessServerTransport;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +33,15 @@ import reactor.core.publisher.Mono;
  */
 final class ClassicServer {
     private final ToolSet tools;
+    private final McpJsonMapper json;
+    private final JsonSchemaValidator validator;
     private final Transport transport = new Transport();
 
     ClassicServer(
             ToolSet tools, String version, McpJsonMapper json, JsonSchemaValidator validator) {
         this.tools = tools;
+        this.json = json;
+        this.validator = validator;
         var _ =
                 McpServer.sync(transport)
                         .serverInfo("hedgerow", version)
@@ -71,9 +77,33 @@ final class ClassicServer {
         }
     }
 
-    /** Answers a request on the calling thread. */
+    /**
+     * Answers a request on the calling thread. This library has the same tools for every caller, so
+     * the list and the stored queries bypass it.
+     */
     McpSchema.JSONRPCResponse answer(
             McpTransportContext context, McpSchema.JSONRPCRequest request) {
+        ToolSet.Caller caller = ToolSet.caller(context);
+        if (request.method().equals(McpSchema.METHOD_TOOLS_LIST)) {
+            List<Tool> listed = tools.list(caller).stream().map(ClassicServer::definition).toList();
+            return McpSchema.JSONRPCResponse.result(
+                    request.id(), McpSchema.ListToolsResult.builder(listed).build());
+        }
+        if (request.method().equals(McpSchema.METHOD_TOOLS_CALL)
+                && request.params() instanceof Map<?, ?> params
+                && params.get("name") instanceof String name
+                && StoredTools.isName(name)
+                && (params.get("arguments") == null || params.get("arguments") instanceof Map)) {
+            Optional<ToolSet.Tool> stored = tools.find(name, caller);
+            if (stored.isPresent()) {
+                return McpSchema.JSONRPCResponse.result(
+                        request.id(),
+                        validated(
+                                stored.get(),
+                                caller,
+                                json.convertValue(params, CallToolRequest.class)));
+            }
+        }
         return Objects.requireNonNull(
                 Objects.requireNonNull(transport.handler).handleRequest(context, request).block());
     }
@@ -145,40 +175,63 @@ final class ClassicServer {
 
     private SyncToolSpecification specification(ToolDescription tool) {
         return new SyncToolSpecification(
-                Tool.builder(tool.name(), tool.input())
-                        .title(tool.title())
-                        .description(tool.description())
-                        .outputSchema(tool.output())
-                        .annotations(
-                                ToolAnnotations.builder()
-                                        .readOnlyHint(tool.effect() == Effect.READ)
-                                        .destructiveHint(tool.effect() == Effect.DESTROY)
-                                        .idempotentHint(tool.effect() == Effect.READ)
-                                        .openWorldHint(false)
-                                        .build())
-                        .build(),
-                this::call);
+                definition(tool),
+                (context, request) -> {
+                    ToolSet.Caller caller = ToolSet.caller(context);
+                    return call(tools.find(tool.name(), caller).orElseThrow(), caller, request);
+                });
     }
 
-    private CallToolResult call(McpTransportContext context, CallToolRequest request) {
-        Map<String, Object> arguments =
-                request.arguments() == null ? Map.of() : request.arguments();
+    private static Tool definition(ToolDescription tool) {
+        return Tool.builder(tool.name(), tool.input())
+                .title(tool.title())
+                .description(tool.description())
+                .outputSchema(tool.output())
+                .annotations(
+                        ToolAnnotations.builder()
+                                .readOnlyHint(tool.effect() == Effect.READ)
+                                .destructiveHint(tool.effect() == Effect.DESTROY)
+                                .idempotentHint(tool.effect() == Effect.READ)
+                                .openWorldHint(false)
+                                .build())
+                .build();
+    }
+
+    private static Map<String, Object> arguments(CallToolRequest request) {
+        return request.arguments() == null ? Map.of() : request.arguments();
+    }
+
+    private CallToolResult validated(
+            ToolSet.Tool tool, ToolSet.Caller caller, CallToolRequest request) {
+        var validation = validator.validate(tool.description().input(), arguments(request));
+        return validation.valid()
+                ? call(tool, caller, request)
+                : failed(
+                        HedgerowException.of(
+                                Failure.INVALID_REQUEST,
+                                String.valueOf(validation.errorMessage())));
+    }
+
+    private CallToolResult call(ToolSet.Tool tool, ToolSet.Caller caller, CallToolRequest request) {
         try {
-            return switch (tools.call(
-                    request.name(), arguments, Map.of(), ToolSet.caller(context))) {
+            return switch (tools.call(tool, arguments(request), Map.of(), caller)) {
                 case ToolAnswer.Content(var content) -> result(content);
                 case ToolAnswer.Started(_, var content) -> result(content.content());
                 case ToolAnswer.Conflicts(_, var error) -> throw error;
             };
         } catch (HedgerowException e) {
-            // clients compare structured content with the schema, also that of an error
-            Map<String, Object> failure = tools.failure(e);
-            return CallToolResult.builder()
-                    .addTextContent(tools.text(failure))
-                    .meta(Map.of(ToolSet.FAILURE, failure))
-                    .isError(true)
-                    .build();
+            return failed(e);
         }
+    }
+
+    private CallToolResult failed(HedgerowException e) {
+        // clients compare structured content with the schema, also that of an error
+        Map<String, Object> failure = tools.failure(e);
+        return CallToolResult.builder()
+                .addTextContent(tools.text(failure))
+                .meta(Map.of(ToolSet.FAILURE, failure))
+                .isError(true)
+                .build();
     }
 
     private CallToolResult result(Map<String, Object> content) {

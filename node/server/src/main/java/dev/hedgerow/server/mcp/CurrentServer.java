@@ -75,8 +75,8 @@ final class CurrentServer {
                                         new Repository(),
                                         json,
                                         validator,
-                                        CATALOG_MS,
-                                        McpSchema.CacheScope.PUBLIC))
+                                        0,
+                                        McpSchema.CacheScope.PRIVATE))
                         .feature(new TasksFeature(tools))
                         .feature(
                                 ResourcesFeature.ofSync(
@@ -103,16 +103,19 @@ final class CurrentServer {
         @Override
         public ToolsPage list(McpRequestContext context, @Nullable String cursor) {
             return ToolsPage.of(
-                    tools.catalog().tools().stream().map(CurrentServer::definition).toList());
+                    tools.list(ToolSet.caller(context.transportContext())).stream()
+                            .map(CurrentServer::definition)
+                            .toList());
         }
 
         @Override
         public @Nullable McpSyncTool find(McpRequestContext context, String name) {
-            return tools.find(name)
+            return tools.find(name, ToolSet.caller(context.transportContext()))
                     .map(tool ->
                             McpSyncTool.of(
-                                    definition(tool),
-                                    (call, request) -> McpSyncResponse.result(call(call, request))))
+                                    definition(tool.description()),
+                                    (call, request) ->
+                                            McpSyncResponse.result(call(tool, call, request))))
                     .orElse(null);
         }
     }
@@ -237,13 +240,14 @@ final class CurrentServer {
                 .build();
     }
 
-    private CallToolOutcome call(McpRequestContext context, CallToolRequest request) {
+    private CallToolOutcome call(
+            ToolSet.Tool tool, McpRequestContext context, CallToolRequest request) {
         Map<String, Object> arguments =
                 request.arguments() == null ? Map.of() : request.arguments();
         try {
             ToolAnswer answer =
                     tools.call(
-                            request.name(),
+                            tool,
                             arguments,
                             decisions(request),
                             ToolSet.caller(context.transportContext()));

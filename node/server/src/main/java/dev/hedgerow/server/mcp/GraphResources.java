@@ -36,9 +36,11 @@ final class GraphResources {
     /** The names of some graphs, and the position of the next page. */
     record Page(List<String> graphs, Optional<String> next) {}
 
+    private final ToolSet tools;
     private final ToolCall call;
 
     GraphResources(ToolSet tools, ToolSet.Caller caller) {
+        this.tools = tools;
         call = new ToolCall(Map.of(), Map.of(), caller, tools.requests());
     }
 
@@ -52,6 +54,9 @@ final class GraphResources {
     }
 
     Page graphs(Optional<String> after) {
+        if (tools.stored(call.caller()).isLimited()) {
+            return new Page(List.of(), Optional.empty());
+        }
         Map<String, Object> page =
                 call.get(
                         "/v1/graphs",

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The tools that read graphs and their history. */
 final class ReadTools {
     private static final int GRAPHS = 25;
-    private static final int ROWS = 50;
+    static final int ROWS = 50;
     private static final int CHANGES = 50;
     private static final int COMMITS = 20;
     private static final int REVIEWS = 20;
@@ -139,6 +140,20 @@ final class ReadTools {
                                 Optional.of(true),
                                 "maxRows",
                                 Optional.of(call.number("max_rows", ROWS))));
+        return new Content(
+                rows(
+                        result,
+                        shown ->
+                                "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d at this commit."
+                                        .formatted(shown)));
+    }
+
+    /**
+     * The rows of a result that fit.
+     *
+     * @param rest says how to get more than this number of rows
+     */
+    static Map<String, Object> rows(Map<String, Object> result, IntFunction<String> rest) {
         List<?> rows = list(result, "rows");
         List<Object> shown = AnswerSize.fitting(rows);
         boolean truncated =
@@ -152,12 +167,9 @@ final class ReadTools {
         content.put("rows", shown);
         content.put("truncated", truncated);
         if (truncated) {
-            content.put(
-                    "next_step",
-                    "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d at this commit."
-                            .formatted(shown.size()));
+            content.put("next_step", rest.apply(shown.size()));
         }
-        return new Content(content);
+        return content;
     }
 
     private static ToolAnswer search(ToolCall call) {

@@ -5,9 +5,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.LocalRequests;
 import io.modelcontextprotocol.common.McpTransportContext;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +30,9 @@ final class ToolSet {
      */
     record Caller(String token, Optional<String> key, String origin) {}
 
+    /** A tool with its code. */
+    record Tool(ToolDescription description, ToolFunction function) {}
+
     static Caller caller(McpTransportContext context) {
         return (Caller) context.get(CALLER);
     }
@@ -41,6 +46,7 @@ final class ToolSet {
         this.requests = requests;
         functions.putAll(ReadTools.functions());
         functions.putAll(WriteTools.functions());
+        functions.putAll(StoredTools.functions());
         functions.putAll(new OperationTools(clock).functions());
         List<String> described = catalog.tools().stream().map(ToolDescription::name).toList();
         if (described.size() != functions.size() || !functions.keySet().containsAll(described)) {
@@ -58,8 +64,32 @@ final class ToolSet {
         return requests;
     }
 
-    Optional<ToolDescription> find(String name) {
-        return catalog.tools().stream().filter(tool -> tool.name().equals(name)).findFirst();
+    /** The tools of a caller. */
+    List<ToolDescription> list(Caller caller) {
+        StoredTools stored = stored(caller);
+        var tools =
+                new ArrayList<>(stored.isLimited() ? List.<ToolDescription>of() : catalog.tools());
+        stored.list().forEach(tool -> tools.add(tool.description()));
+        return tools;
+    }
+
+    StoredTools stored(Caller caller) {
+        return new StoredTools(
+                find("run_query", caller).orElseThrow().description(),
+                new ToolCall(Map.of(), Map.of(), caller, requests));
+    }
+
+    /**
+     * A tool of the catalog, or a stored query of the caller. The routes that it uses decide about
+     * rights.
+     */
+    Optional<Tool> find(String name, Caller caller) {
+        return StoredTools.isName(name)
+                ? stored(caller).find(name)
+                : catalog.tools().stream()
+                        .filter(tool -> tool.name().equals(name))
+                        .findFirst()
+                        .map(tool -> new Tool(tool, Objects.requireNonNull(functions.get(name))));
     }
 
     /**
@@ -68,15 +98,11 @@ final class ToolSet {
      * @param decisions of the user about conflicts, by {@code entity.property}
      */
     ToolAnswer call(
-            String name,
+            Tool tool,
             Map<String, Object> arguments,
             Map<String, String> decisions,
             Caller caller) {
-        ToolFunction function = functions.get(name);
-        if (function == null) {
-            throw HedgerowException.of(Failure.NOT_FOUND, "There is no tool '%s'".formatted(name));
-        }
-        return function.call(new ToolCall(arguments, decisions, caller, requests));
+        return tool.function().call(new ToolCall(arguments, decisions, caller, requests));
     }
 
     /**

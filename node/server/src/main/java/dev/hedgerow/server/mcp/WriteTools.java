@@ -51,6 +51,9 @@ final class WriteTools {
         content.put("steps", AnswerSize.fitting(ReadTools.list(plan, "steps")));
         content.put("details", AnswerSize.fitting(ReadTools.list(plan, "details")));
         content.put("refusals", AnswerSize.fitting(ReadTools.list(plan, "refusals")));
+        if (plan.get("brokenQueries") instanceof List<?> broken) {
+            content.put("broken_queries", AnswerSize.fitting(broken));
+        }
         if (plan.get("operation") instanceof Map<?, ?> operation) {
             content.put("operation", String.valueOf(operation.get("id")));
             content.put(

@@ -1,10 +1,13 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.GraphQuery.RunGq;
+import dev.hedgerow.api.GraphQuery.RunGraphQuery;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Query.CheckQuery;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.api.RunningQueries;
 import dev.hedgerow.api.SlowQueries;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
@@ -18,6 +21,8 @@ import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.CellViews;
 import dev.hedgerow.server.rest.view.QueryViews;
 import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.service.GraphQueryUseCases;
+import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
 import java.time.Duration;
@@ -43,6 +48,8 @@ final class CypherRoutes {
         return List.of(
                 Route.post("/v1/graphs/{graph}/query", this::query),
                 Route.post("/v1/graphs/{graph}/query/check", this::check),
+                Route.post("/v1/graphs/{graph}/queries/{name}/run", this::runStored),
+                Route.post("/v1/graphs/{graph}/gq/run", this::runGq),
                 Route.get("/v1/queries", this::running),
                 Route.get("/v1/queries/slow", this::slow),
                 Route.delete("/v1/queries/{id}", this::cancel));
@@ -66,24 +73,19 @@ final class CypherRoutes {
     private Reply query(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters("numbers", "values"));
         var form = form(call);
-        boolean streamed = call.accepts("application/x-ndjson");
         Query body = call.body(Query.class);
-        String cypher = body.cypher();
-        if (cypher.isBlank()) {
+        if (body.cypher().isBlank()) {
             throw Call.invalid("The query is empty");
-        }
-        if (body.id().filter(id -> id.isBlank() || id.length() > ID_MAX).isPresent()) {
-            throw Call.invalid("'id' has 1 to %d characters".formatted(ID_MAX));
         }
         var query =
                 new QueryRequest(
-                                cypher,
+                                body.cypher(),
                                 QueryParameters.of(
                                         body.parameters().orElse(Map.of()), form.typed()),
                                 body.minCommit().map(GraphUseCases::commit),
-                                limits(body, streamed))
+                                limits(call, body.timeoutMs(), body.maxRows()))
                         .afterMergeOf(body.merge())
-                        .withId(body.id());
+                        .withId(id(body.id()));
         var request =
                 new CypherUseCases.Request(
                         RestContext.branch(body.at()),
@@ -91,10 +93,100 @@ final class CypherRoutes {
                         body.readOnly().orElse(false),
                         body.message(),
                         call.key());
+        return answer(call, principal, RestContext.graph(call), request, body.waitForVectors());
+    }
+
+    private Reply runStored(Call call) {
+        Principal principal = restContext.anyCaller(call.allowQueryParameters("numbers", "values"));
+        RunGraphQuery body = call.body(RunGraphQuery.class);
+        ViewAddress at = ViewAddress.parse(RestContext.branch(body.at()));
+        return run(
+                call,
+                principal,
+                restContext
+                        .useCases()
+                        .graphQueries()
+                        .find(
+                                principal,
+                                RestContext.graph(call),
+                                call.parameter("name"),
+                                at,
+                                body.definedAt().map(ViewAddress::parse)),
+                body);
+    }
+
+    private Reply runGq(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters("numbers", "values"));
+        RunGq body = call.body(RunGq.class);
+        return run(
+                call,
+                principal,
+                restContext
+                        .useCases()
+                        .graphQueries()
+                        .find(
+                                principal,
+                                RestContext.graph(call),
+                                body.file().text(),
+                                body.file().edition(),
+                                body.name()),
+                new RunGraphQuery(
+                        body.parameters(),
+                        body.at(),
+                        Optional.empty(),
+                        body.minCommit(),
+                        body.timeoutMs(),
+                        body.maxRows(),
+                        body.message(),
+                        body.id(),
+                        body.waitForVectors()));
+    }
+
+    /** Only a mutation may write, whatever its text is: clients trust the kind. */
+    private Reply run(
+            Call call, Principal principal, GraphQueryUseCases.Found found, RunGraphQuery run) {
+        SavedQuery query = found.query();
+        QueryRequest bound =
+                query.request(
+                        run.parameters().orElse(Map.of()),
+                        form(call).typed(),
+                        run.minCommit().map(GraphUseCases::commit),
+                        limits(call, run.timeoutMs(), run.maxRows()));
+        var request =
+                new CypherUseCases.Request(
+                        RestContext.branch(run.at()),
+                        bound.withId(id(run.id())),
+                        query.kind() != GraphQueryUseCases.Kind.MUTATION,
+                        run.message()
+                                .or(() ->
+                                        Optional.of(
+                                                "Run the query '%.100s'".formatted(query.name()))),
+                        call.key());
+        return answer(call, principal, found.graph().value(), request, run.waitForVectors());
+    }
+
+    private static Optional<String> id(Optional<String> given) {
+        if (given.filter(id -> id.isBlank() || id.length() > ID_MAX).isPresent()) {
+            throw Call.invalid("'id' has 1 to %d characters".formatted(ID_MAX));
+        }
+        return given;
+    }
+
+    private static boolean isStreamed(Call call) {
+        return call.accepts("application/x-ndjson");
+    }
+
+    private Reply answer(
+            Call call,
+            Principal principal,
+            String graph,
+            CypherUseCases.Request request,
+            Optional<Boolean> waitForVectors) {
+        var form = form(call);
+        boolean streamed = isStreamed(call);
         long begun = restContext.clock().nanos();
-        String graph = RestContext.graph(call);
         CypherUseCases useCases = restContext.useCases().cypher();
-        if (body.waitForVectors().orElse(false)) {
+        if (waitForVectors.orElse(false)) {
             useCases.awaitVectors(principal, graph, request);
         }
         Optional<CypherUseCases.QueryRows> rows =
@@ -123,13 +215,15 @@ final class CypherRoutes {
     }
 
     /** Rows that are sent while the query runs have no limit unless the request has one. */
-    private static QueryRequest.Limits limits(Query body, boolean streamed) {
-        long timeout = body.timeoutMs().orElse(streamed ? TIMEOUT_MAX_MS : 10_000L);
-        int rows = body.maxRows().orElse(streamed ? Integer.MAX_VALUE : 10_000);
+    private static QueryRequest.Limits limits(
+            Call call, Optional<Long> timeoutMs, Optional<Integer> maxRows) {
+        boolean streamed = isStreamed(call);
+        long timeout = timeoutMs.orElse(streamed ? TIMEOUT_MAX_MS : 10_000L);
+        int rows = maxRows.orElse(streamed ? Integer.MAX_VALUE : 10_000);
         if (timeout < 1 || timeout > TIMEOUT_MAX_MS) {
             throw Call.invalid("'timeoutMs' is 1 to %d, not %d".formatted(TIMEOUT_MAX_MS, timeout));
         }
-        if (body.maxRows().isPresent() && (rows < 1 || rows > ROWS_MAX)) {
+        if (maxRows.isPresent() && (rows < 1 || rows > ROWS_MAX)) {
             throw Call.invalid("'maxRows' is 1 to %d, not %d".formatted(ROWS_MAX, rows));
         }
         return QueryRequest.Limits.INTERACTIVE
@@ -150,7 +244,7 @@ final class CypherRoutes {
                                     lines.line(QueryLine.of(QueryViews.header(result, rows)));
                                 } else {
                                     // a long result ends with its token
-                                    var _ = restContext.authenticated(call);
+                                    var _ = restContext.anyAuthenticated(call);
                                 }
                                 for (List<@Nullable Object> row : rows) {
                                     lines.line(cells.row(row));

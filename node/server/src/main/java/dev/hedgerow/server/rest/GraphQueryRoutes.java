@@ -8,6 +8,7 @@ import dev.hedgerow.api.Comparison.ConflictChoice;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
@@ -52,6 +53,7 @@ final class GraphQueryRoutes {
                 Route.get("/v1/graphs/{graph}/queries", this::list),
                 Route.put("/v1/graphs/{graph}/queries/{name}", this::put),
                 Route.delete("/v1/graphs/{graph}/queries/{name}", this::delete),
+                Route.post("/v1/graphs/{graph}/gq/store", this::putFile),
                 Route.post("/v1/graphs/{graph}/compare", this::compare));
     }
 
@@ -60,7 +62,8 @@ final class GraphQueryRoutes {
     }
 
     private Reply list(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("at", "limit", "after"));
+        Principal principal =
+                restContext.anyCaller(call.allowQueryParameters("at", "limit", "after"));
         int limit = RestContext.limit(call);
         var page =
                 queries()
@@ -73,6 +76,12 @@ final class GraphQueryRoutes {
         Optional<String> next =
                 page.queries().size() == limit
                         ? Optional.of(page.queries().getLast().name())
+                                .filter(last ->
+                                        principal
+                                                .scope()
+                                                .queries()
+                                                .map(names -> names.higher(last) != null)
+                                                .orElse(true))
                         : Optional.empty();
         return Reply.ok(view(page, next));
     }
@@ -87,11 +96,14 @@ final class GraphQueryRoutes {
     }
 
     private static GraphQuery view(SavedQuery query) {
+        Optional<String> text = Optional.of(query.text()).filter(each -> !each.isEmpty());
         return new GraphQuery(
                 query.name(),
                 ResponseFormats.word(query.kind()),
-                query.cypher(),
-                query.parameters(),
+                text.filter(_ -> query.language() == Cypher.Language.CYPHER),
+                text.filter(_ -> query.language() == Cypher.Language.GQ2),
+                query.parameters().values(),
+                Optional.of(query.parameters().types()).filter(types -> !types.isEmpty()),
                 query.description(),
                 query.commit().toString());
     }
@@ -105,8 +117,10 @@ final class GraphQueryRoutes {
                 new SavedQuery(
                         call.parameter("name"),
                         body.kind().map(GraphQueryRoutes::kind).orElse(Kind.SAVED),
+                        Cypher.Language.CYPHER,
                         body.cypher(),
-                        body.parameters().orElse(Map.of()),
+                        new GraphQueryUseCases.Parameters(
+                                body.types().orElse(Map.of()), body.parameters().orElse(Map.of())),
                         body.description(),
                         CommitTimestamp.ZERO);
         String branch = RestContext.branch(call.given("on"));
@@ -117,13 +131,32 @@ final class GraphQueryRoutes {
                         Optional.empty()));
     }
 
+    private Reply putFile(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters("on"), AccessLevel.WRITE, "save a query");
+        GraphQuery.GqFile file = call.body(GraphQuery.GqFile.class);
+        String branch = RestContext.branch(call.given("on"));
+        return Reply.ok(
+                view(
+                        queries()
+                                .putFile(
+                                        principal,
+                                        RestContext.graph(call),
+                                        branch,
+                                        file.text(),
+                                        file.edition(),
+                                        call.key()),
+                        Optional.empty()));
+    }
+
     private static Kind kind(String word) {
         return Stream.of(Kind.values())
                 .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(word))
                 .findFirst()
                 .orElseThrow(() ->
                         Call.invalid(
-                                "'%s' is not a kind of query: expected saved, watched or check"
+                                "'%s' is not a kind of query: expected saved, mutation, watched or check"
                                         .formatted(word)));
     }
 

@@ -123,7 +123,18 @@ public final class RestContext {
      * counts for the quotas of the token and the tenant.
      */
     Principal caller(Call call) {
-        Principal principal = authenticated(call);
+        return admitted(call, authenticated(call));
+    }
+
+    /**
+     * {@link #caller(Call)} for the few routes that a token which is limited to stored queries may
+     * use.
+     */
+    Principal anyCaller(Call call) {
+        return admitted(call, anyAuthenticated(call));
+    }
+
+    private Principal admitted(Call call, Principal principal) {
         charge(call, principal);
         if (call.method().equals("GET") || call.method().equals("DELETE")) {
             call.requireNoFields();
@@ -149,7 +160,7 @@ public final class RestContext {
      * @throws HedgerowException UNAUTHENTICATED
      */
     public void authenticate(Call call) {
-        charge(call, authenticated(call.token()));
+        charge(call, useCases().accessTokens().anyCaller(required(call.token())));
     }
 
     /**
@@ -173,6 +184,13 @@ public final class RestContext {
         return authenticated(call.token().or(() -> sessions.secret(call)));
     }
 
+    /** {@link #authenticated(Call)} that accepts a token which is limited to stored queries. */
+    Principal anyAuthenticated(Call call) {
+        return useCases()
+                .accessTokens()
+                .anyCaller(required(call.token().or(() -> sessions.secret(call))));
+    }
+
     /** Says later whether the token or session of a call is still valid. */
     BooleanSupplier validity(Call call) {
         Optional<String> secret = call.token().or(() -> sessions.secret(call));
@@ -187,14 +205,14 @@ public final class RestContext {
     }
 
     private Principal authenticated(Optional<String> token) {
-        return useCases()
-                .accessTokens()
-                .caller(
-                        token.orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.UNAUTHENTICATED,
-                                        "The request has no bearer token; send the one in the"
-                                                + " file 'token' of the node's data directory")));
+        return useCases().accessTokens().caller(required(token));
+    }
+
+    private static String required(Optional<String> token) {
+        return token.orElseThrow(() ->
+                HedgerowException.of(
+                        Failure.UNAUTHENTICATED,
+                        "The request has no bearer token; send the one in the file 'token' of the node's data directory"));
     }
 
     static String graph(Call call) {

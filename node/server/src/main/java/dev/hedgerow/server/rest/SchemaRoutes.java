@@ -5,6 +5,7 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.Schema.ChangeGraphs;
 import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -112,7 +113,10 @@ final class SchemaRoutes {
                             .plan(principal, entry, body.schema(), body.source());
             groups.add(
                     new Schema.GraphPlan(
-                            planned.steps(), planned.refusals(), List.of(entry.name())));
+                            planned.steps(),
+                            planned.refusals(),
+                            broken(planned),
+                            List.of(entry.name())));
         }
         Optional<String> next =
                 entries.size() == GRAPHS_PAGE
@@ -162,6 +166,11 @@ final class SchemaRoutes {
                                         each.complete()))
                         .toList(),
                 plannedMigration.refusals(),
+                broken(plannedMigration),
                 operation);
+    }
+
+    private static Optional<List<Violation>> broken(SchemaUseCases.PlannedMigration planned) {
+        return Optional.of(planned.brokenQueries()).filter(queries -> !queries.isEmpty());
     }
 }

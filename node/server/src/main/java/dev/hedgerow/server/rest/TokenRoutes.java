@@ -45,6 +45,7 @@ final class TokenRoutes {
                         body.right().map(TokenRoutes::right).orElse(AccessLevel.READ),
                         body.graphs(),
                         body.branches(),
+                        body.queries(),
                         body.validSeconds().map(Duration::ofSeconds));
         return Reply.json(201, token(tokens().create(principal, requested, call.key())));
     }
@@ -75,14 +76,15 @@ final class TokenRoutes {
 
     /** The permissions of the caller. */
     private Reply self(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
+        Principal principal = restContext.anyCaller(call.allowQueryParameters());
         return Reply.ok(
                 new Token.Self(
                         principal.actor(),
                         principal.tenant(),
                         ResponseFormats.word(principal.right()),
                         principal.scope().graphs().map(_ -> names(principal)),
-                        principal.scope().branches()));
+                        principal.scope().branches(),
+                        principal.scope().queries().map(List::copyOf)));
     }
 
     private List<String> names(Principal principal) {
@@ -107,6 +109,7 @@ final class TokenRoutes {
                 ResponseFormats.word(token.right()),
                 token.scope().graphs().map(_ -> tokenDetails.graphs()),
                 token.scope().branches(),
+                token.scope().queries().map(List::copyOf),
                 token.issuer(),
                 ResponseFormats.time(token.created()),
                 token.expires().map(ResponseFormats::time));

@@ -105,6 +105,43 @@ tools:
       warnings: {type: array, items: {type: string}}
       next_step: {is: next_step, optional: true}
 
+  - name: list_queries
+    title: List stored queries
+    description: |
+      Lists the stored queries of a graph, with what they do and the types of their parameters. Prefer one of them to Cypher
+      of your own. A type that ends with `?` is optional, and so is a parameter with a default.
+    effect: read
+    input:
+      graph: {is: graph}
+      at: {is: view, optional: true}
+      after: {type: string, optional: true, description: "The `next` of the page before"}
+    output:
+      graph: {type: string}
+      queries: {type: array, items: {type: object, required: [name, kind], properties: {name: {type: string}, kind: {type: string}, description: {type: string}, types: {type: object}, defaults: {type: object}}}}
+      next: {type: string, optional: true}
+
+  - name: run_query
+    title: Run a stored query
+    description: Runs a stored query by its name. One of the kind `mutation` changes the branch `at` as one commit, or not at all.
+    effect: write
+    input:
+      graph: {is: graph}
+      name: {type: string, maxLength: 100, description: The name of the query}
+      parameters: {type: object, optional: true, description: "A value for each of its `types`"}
+      at: {is: view, optional: true}
+      max_rows: {type: integer, optional: true, minimum: 1, maximum: 1000, default: 50}
+      message: {is: message, optional: true}
+      idempotency_key: {is: key, optional: true}
+    output:
+      graph: {type: string}
+      commit: {type: string, description: "The commit that was read or made"}
+      columns: {type: array, items: {type: string}}
+      rows: {type: array, items: {type: array}}
+      counts: {is: counts, optional: true}
+      warnings: {type: array, optional: true, items: {type: string}}
+      truncated: {type: boolean}
+      next_step: {is: next_step, optional: true}
+
   - name: create_graph
     title: Create a graph
     description: |
@@ -175,6 +212,7 @@ tools:
       branch: {type: string}
       steps: {type: array}
       refusals: {type: array, items: {type: object}}
+      broken_queries: {type: array, optional: true, items: {type: object}, description: "With `plan_only`: the stored queries that the change breaks"}
       operation: {type: string, optional: true}
       next_step: {is: next_step, optional: true}
 

@@ -839,7 +839,9 @@ paths:
     get:
       tags: [cypher]
       operationId: listGraphQueries
-      description: The queries that belong to the graph, ordered by name. They are versioned with its branches.
+      description: |
+        The stored queries of the graph, ordered by name. They are versioned with its branches. A token that is limited to
+        queries gets its own ones of `main`, without their texts.
       parameters: [{$ref: "#/components/parameters/at"}, {$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
       responses:
         "200": {description: The queries, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
@@ -864,6 +866,57 @@ paths:
       parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/idempotencyKey"}]
       responses:
         "200": {description: The commit, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/queries/{name}/run:
+    parameters:
+      - {$ref: "#/components/parameters/graph"}
+      - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
+    post:
+      tags: [cypher]
+      operationId: runGraphQuery
+      description: |
+        Runs a stored query with typed parameters. The response is that of `query`. A mutation makes one commit, and needs
+        the right to write to the branch.
+      parameters:
+        - {$ref: "#/components/parameters/numbers"}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {enum: [plain, typed], default: plain}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunGraphQuery"}}}}
+      responses:
+        "200":
+          description: The result
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/QueryResult"}}
+            application/x-ndjson: {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array, description: A row}]}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/gq/run:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [cypher]
+      operationId: runGq
+      description: Runs one query of a .gq file. The response is that of `query`, and errors have positions in the file.
+      parameters:
+        - {$ref: "#/components/parameters/numbers"}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {enum: [plain, typed], default: plain}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunGq"}}}}
+      responses:
+        "200":
+          description: The result
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/QueryResult"}}
+            application/x-ndjson: {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array, description: A row}]}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/gq/store:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [cypher]
+      operationId: storeGq
+      description: Stores all queries of a .gq file as one commit of a branch, or none. They replace those with their names.
+      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/GqFile"}}}}
+      responses:
+        "200": {description: The queries with their commit, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/compare:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -1827,6 +1880,7 @@ components:
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none."}
         branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none."}
+        queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
       additionalProperties: false
     DecideConflict:
@@ -2009,6 +2063,14 @@ components:
         visibleAt: {type: string, format: date-time}
         commits: {type: integer, description: "How many commits readers do not see, at most 1,000"}
         lagMs: {type: integer, description: "The age of the oldest commit that readers do not see"}
+    GqFile:
+      description: "The text of a .gq file."
+      type: object
+      required: [text, edition]
+      properties:
+        text: {type: string, maxLength: 1048576}
+        edition: {type: integer, description: "Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3."}
+      additionalProperties: false
     Graph:
       description: "A graph with its default branch, row counts and last operation."
       type: object
@@ -2038,6 +2100,7 @@ components:
       properties:
         steps: {type: array, items: {type: string}}
         refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+        brokenQueries: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The stored queries that no longer work after it. Absent: none."}
         graphs: {type: array, items: {type: string}, description: "Their names"}
     GraphPlans:
       description: "The plans of a page of graphs. `next` is the position of the next page."
@@ -2047,14 +2110,16 @@ components:
         plans: {type: array, items: {$ref: "#/components/schemas/GraphPlan"}}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
     GraphQuery:
-      description: "A query that belongs to a graph and is versioned with its branches."
+      description: "A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants."
       type: object
-      required: [name, kind, cypher, parameters, commit]
+      required: [name, kind, parameters, commit]
       properties:
         name: {type: string}
-        kind: {type: string, enum: [saved, watched, check], description: "`saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
-        cypher: {type: string}
-        parameters: {type: object}
+        kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        cypher: {type: string, description: "Its text, if that is Cypher"}
+        gq: {type: string, description: "Its text, if that is a declaration of a .gq file, in edition 2"}
+        parameters: {type: object, description: "The defaults of parameters with a type, and the constant values of the others"}
+        types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language. Absent: none."}
         description: {type: string}
         commit: {type: string, description: "The commit that saved it"}
     GraphQueryPage:
@@ -2814,6 +2879,36 @@ components:
         rows: {type: integer, description: "The number of rows"}
         created: {type: integer, description: "The number of nodes that these rows refer to and that get only a key"}
         examples: {type: array, items: {type: string}, description: "Some values, each with its place"}
+    RunGq:
+      description: "A run of one query of a .gq file, which is not stored."
+      type: object
+      required: [file]
+      properties:
+        file: {$ref: "#/components/schemas/GqFile"}
+        name: {type: string, description: "Of the query; optional if the file has only one"}
+        parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
+        at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        timeoutMs: {type: integer, minimum: 1, maximum: 300000}
+        maxRows: {type: integer, minimum: 1, maximum: 1000000}
+        message: {type: string, maxLength: 4096, description: "The message of the commit of a mutation"}
+        id: {type: string, minLength: 1, maxLength: 64, description: "Names the run, so that it can be cancelled"}
+        waitForVectors: {type: boolean, description: "Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed"}
+      additionalProperties: false
+    RunGraphQuery:
+      description: "A run of a stored query."
+      type: object
+      properties:
+        parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
+        at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
+        definedAt: {type: string, description: "The view whose text of the query runs. Default: `at`. A token that is limited to queries always runs the text of `main`."}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        timeoutMs: {type: integer, minimum: 1, maximum: 300000}
+        maxRows: {type: integer, minimum: 1, maximum: 1000000}
+        message: {type: string, maxLength: 4096, description: "The message of the commit of a mutation"}
+        id: {type: string, minLength: 1, maxLength: 64, description: "Names the run, so that it can be cancelled"}
+        waitForVectors: {type: boolean, description: "Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed"}
+      additionalProperties: false
     RunningQueries:
       description: "The queries that run now, the oldest first."
       type: object
@@ -2831,13 +2926,14 @@ components:
         since: {type: string, format: date-time}
         changes: {type: string, description: "The branch that the query changes; absent for a query that only reads"}
     SaveGraphQuery:
-      description: "A query of the graph."
+      description: "A query of the graph. Each of its parameters needs a type, a value, or both."
       type: object
       required: [cypher]
       properties:
-        cypher: {type: string, maxLength: 65536, description: "A query that only reads"}
-        parameters: {type: object, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date"}
-        kind: {type: string, enum: [saved, watched, check], description: "`saved`: people run it. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        cypher: {type: string, maxLength: 65536, description: "A query that writes if and only if its kind is `mutation`"}
+        parameters: {type: object, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date. That of a parameter with a type is its default; the others are constants."}
+        types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language, such as `[String]?`"}
+        kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
         description: {type: string, maxLength: 2000}
       additionalProperties: false
     Schema:
@@ -2875,6 +2971,7 @@ components:
         steps: {type: array, items: {type: string}, description: "The steps of the migration. Empty if nothing changes."}
         details: {type: array, items: {$ref: "#/components/schemas/SchemaPlanStep"}, description: "What the steps do to stored rows. Empty after a request to apply it."}
         refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The first rows that prevent each step"}
+        brokenQueries: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The stored queries of the branch that no longer work after it, each with its name as the place. They do not prevent it. Absent: none, or after a request to apply it."}
         operation: {$ref: "#/components/schemas/Operation", description: "Executes the migration, after a request to apply it"}
     SchemaPlanStep:
       description: "One step of a migration."
@@ -2933,6 +3030,7 @@ components:
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}}
         branches: {type: string}
+        queries: {type: array, items: {type: string}}
     Session:
       description: "A session of a browser, whose secret is only in its cookie."
       type: object
@@ -3026,6 +3124,7 @@ components:
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, description: "The graphs that the token sees, as far as they exist. Absent: all graphs."}
         branches: {type: string}
+        queries: {type: array, items: {type: string}, description: "The stored queries to which the token is limited. Absent: it is not limited."}
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}

@@ -223,6 +223,11 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/queries/{name}",
                 new Write(query, null, towns + "/queries/other", null));
+        var another =
+                Map.of("text", "query none() { delete Town where code = \"-\" }", "edition", 2);
+        writes.put(
+                "POST /v1/graphs/{graph}/gq/store",
+                new Write(towns + "/gq/store", Requests.GQ, towns + "/gq/store", another));
     }
 
     private void duplicates(Map<String, Write> writes, String graph) {

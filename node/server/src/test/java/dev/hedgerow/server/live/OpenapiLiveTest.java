@@ -96,7 +96,7 @@ class OpenapiLiveTest {
     void everyWriteIsDescribedWithItsIdempotencyKey() {
         for (Route route : server.routes()) {
             boolean write =
-                    route.path().endsWith("/query")
+                    route.path().matches(".*/(query|run)")
                             || !(route.method().equals("GET")
                                     || ReadOnly.ROUTES.contains(route.path())
                                     || ReadOnly.REPEATABLE.contains(route.path()));
@@ -354,6 +354,9 @@ class OpenapiLiveTest {
             String path = graph + "/queries/towns";
             var query = Map.of("cypher", "MATCH (t:Town) RETURN t", "kind", "watched");
             recorded("saveGraphQuery", server.ask(server.token(), "PUT", path, query));
+            recorded("runGraphQuery", server.post(path + "/run", Map.of()));
+            recorded("runGq", server.post(graph + "/gq/run", Map.of("file", Requests.GQ)));
+            recorded("storeGq", server.post(graph + "/gq/store", Requests.GQ));
             recorded("listGraphQueries", server.get(graph + "/queries"));
             recorded("compare", server.post(graph + "/compare", Map.of("to", "try")));
             recorded("deleteGraphQuery", server.delete(path));

@@ -12,6 +12,8 @@ final class ReadOnly {
             Set.of(
                     "/v1/graphs/{graph}/query",
                     "/v1/graphs/{graph}/query/check",
+                    "/v1/graphs/{graph}/queries/{name}/run",
+                    "/v1/graphs/{graph}/gq/run",
                     "/v1/queries/{id}",
                     "/v1/graphs/{graph}/find",
                     "/v1/graphs/{graph}/search",

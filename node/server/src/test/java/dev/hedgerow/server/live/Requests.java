@@ -20,6 +20,9 @@ final class Requests {
                     "signature",
                     "");
 
+    static final Map<String, Object> GQ =
+            Map.of("text", "query codes() { match { $t: Town } return { $t.code } }", "edition", 2);
+
     static final Map<String, Object> BODIES = bodies();
 
     private Requests() {}
@@ -46,6 +49,9 @@ final class Requests {
                 "PUT /v1/graphs/{graph}/reviews/{review}/resolutions",
                 Map.of("resolutions", List.of()));
         bodies.put("PUT /v1/graphs/{graph}/queries/{name}", Map.of("cypher", "RETURN 1"));
+        bodies.put(graph + "/queries/{name}/run", Map.of());
+        bodies.put(graph + "/gq/run", Map.of("file", GQ));
+        bodies.put(graph + "/gq/store", GQ);
         bodies.put(graph + "/compare", Map.of("to", "agent/one"));
         bodies.put(graph + "/restore", Map.of("at", "2100-01-01", "on", "agent/one"));
         bodies.put(graph + "/tags", Map.of("name", "agent/tagged"));

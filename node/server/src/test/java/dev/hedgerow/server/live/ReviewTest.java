@@ -124,7 +124,7 @@ class ReviewTest {
         assertThat(shown.at("/effect/failedChecks").toString()).isEqualTo("[\"people\"]");
         JsonNode changed = server.get(review + "/changes?type=_Query").json();
         assertThat(changed.at("/changes/0/key").asString()).isEqualTo("people");
-        assertThat(changed.at("/changes/0/before/cypher").asString()).isEqualTo(SMALL);
+        assertThat(changed.at("/changes/0/before/text").asString()).isEqualTo(SMALL);
     }
 
     @Test

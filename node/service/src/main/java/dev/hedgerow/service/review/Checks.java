@@ -89,13 +89,14 @@ public final class Checks {
                                 .flatMap(change -> GraphQueries.changedCheck(change).stream()),
                         all.stream()
                                 .filter(query -> query.kind() == Kind.CHECK)
-                                .filter(query -> mentions(query.cypher(), names))
+                                .filter(query -> mentions(query, names))
                                 .map(SavedQuery::name))
                 .distinct()
                 .toList();
     }
 
-    private static boolean mentions(String cypher, Set<String> names) {
+    private static boolean mentions(SavedQuery query, Set<String> names) {
+        String cypher = query.text();
         return WORD_BORDER.splitAsStream(cypher).anyMatch(names::contains)
                 || names.stream()
                         .anyMatch(name -> cypher.contains("`" + name.replace("`", "``") + "`"));

@@ -1,5 +1,9 @@
 package dev.hedgerow.service.review;
 
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -7,10 +11,16 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.service.GraphQueryUseCases.Kind;
+import dev.hedgerow.service.GraphQueryUseCases.Parameters;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +36,71 @@ public final class GraphQueries {
     /** The maximum number of queries that can be saved on a branch. */
     public static final int MAX = 1_000;
 
+    private static final int NAME_MAX = 100;
+
     private GraphQueries() {}
+
+    /** Fails with INVALID_REQUEST unless a query can have the name. */
+    public static void checkName(String name) {
+        if (name.isBlank() || name.length() > NAME_MAX) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    name.isBlank()
+                            ? "The name of the query is empty"
+                            : "The name of a query has at most %d characters".formatted(NAME_MAX));
+        }
+    }
+
+    /**
+     * The queries that a change of the schema breaks, each with its name as the place.
+     *
+     * @param account of a caller that was admitted
+     */
+    public static List<Violation> broken(
+            Queries queries,
+            List<SavedQuery> all,
+            Schema before,
+            Schema after,
+            ResourceAccount account) {
+        var broken = new ArrayList<Violation>();
+        for (SavedQuery query : all) {
+            queries.breakage(query.unbound(), before, after, account)
+                    .ifPresent(reason ->
+                            broken.add(
+                                    new Violation(query.name(), reason.replaceFirst("\\.$", ""))));
+        }
+        return broken;
+    }
+
+    /** The row that adds or replaces a query. */
+    public static Row upsert(SavedQuery query) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("name", query.name());
+        values.put("kind", query.kind().name().toLowerCase(Locale.ROOT));
+        values.put("language", query.language().name().toLowerCase(Locale.ROOT));
+        values.put("text", query.text());
+        values.put(
+                "parameters",
+                query.parameters().values().isEmpty() ? null : query.parameters().values());
+        values.put(
+                "types", query.parameters().types().isEmpty() ? null : query.parameters().types());
+        values.put("description", query.description().orElse(null));
+        return row(RowOperation.UPSERT, values);
+    }
+
+    public static Row deletion(String name) {
+        return row(RowOperation.DELETE, Map.of("name", name));
+    }
+
+    private static Row row(RowOperation operation, Map<String, @Nullable Object> values) {
+        return new Row.NodeRow(
+                new SourceLocation("query", 1),
+                operation,
+                Schema.QUERIES,
+                Optional.empty(),
+                Optional.empty(),
+                values);
+    }
 
     /**
      * All queries at a commit, ordered by name. Merges can add more than {@link #MAX}.
@@ -34,10 +108,14 @@ public final class GraphQueries {
      * @param address shows the commit, unless it has moved on
      */
     public static List<SavedQuery> all(Graph graph, ViewAddress address, CommitTimestamp commit) {
-        var all = new ArrayList<SavedQuery>();
         try (GraphView view = graph.view(address, commit)) {
-            view.nodes(type(view)).forEach(node -> all.add(decode(node)));
+            return all(view);
         }
+    }
+
+    public static List<SavedQuery> all(GraphView view) {
+        var all = new ArrayList<SavedQuery>();
+        view.nodes(type(view)).forEach(node -> all.add(decode(node)));
         return all;
     }
 
@@ -76,11 +154,16 @@ public final class GraphQueries {
 
     private static SavedQuery decode(Node node) {
         Map<String, @Nullable Object> values = node.properties();
+        var types = new LinkedHashMap<String, String>();
+        parameters(Values.toJson(values.get("types"), false))
+                .forEach((name, type) -> types.put(name, String.valueOf(type)));
         return new SavedQuery(
                 String.valueOf(values.get("name")),
                 Kind.valueOf(String.valueOf(values.get("kind")).toUpperCase(Locale.ROOT)),
-                String.valueOf(values.get("cypher")),
-                parameters(Values.toJson(values.get("parameters"), false)),
+                Cypher.Language.valueOf(
+                        String.valueOf(values.get("language")).toUpperCase(Locale.ROOT)),
+                String.valueOf(values.get("text")),
+                new Parameters(types, parameters(Values.toJson(values.get("parameters"), false))),
                 Optional.ofNullable(values.get("description")).map(String::valueOf),
                 node.version());
     }

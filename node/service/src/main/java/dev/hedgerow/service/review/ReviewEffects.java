@@ -15,7 +15,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
@@ -23,6 +22,7 @@ import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
 import dev.hedgerow.service.Principal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -139,7 +139,7 @@ public final class ReviewEffects {
                 Checks.changed(preview, queriesOfGraph),
                 schema,
                 versions.filter(_ -> !schema.isEmpty())
-                        .map(each -> broken(principal, graph, each, queriesOfGraph))
+                        .map(each -> broken(principal, each, queriesOfGraph))
                         .orElse(List.of()));
     }
 
@@ -159,15 +159,22 @@ public final class ReviewEffects {
                 List.of());
     }
 
-    /** The queries that are valid before the merge, and not after it. */
+    /** The queries that work before the merge, and not after it. */
     private List<String> broken(
-            Principal principal, Graph graph, Comparison.Versions versions, List<SavedQuery> all) {
-        return all.stream()
-                .filter(query ->
-                        queries.isValid(graph, versions.from(), request(principal, query))
-                                && !queries.isValid(
-                                        graph, versions.to(), request(principal, query)))
-                .map(SavedQuery::name)
+            Principal principal, Comparison.Versions versions, List<SavedQuery> all) {
+        return queries
+                .admit(
+                        principal.account(),
+                        QueryRequest.Limits.INTERACTIVE.timeout(),
+                        account ->
+                                GraphQueries.broken(
+                                        queries,
+                                        all,
+                                        versions.from().schema(),
+                                        versions.to().schema(),
+                                        account))
+                .stream()
+                .map(Violation::place)
                 .toList();
     }
 
@@ -186,11 +193,7 @@ public final class ReviewEffects {
 
     /** The request that runs a query of a graph at the expense of the caller. */
     public static QueryRequest request(Principal principal, SavedQuery query) {
-        return new QueryRequest(
-                        query.cypher(),
-                        QueryParameters.of(query.parameters(), true),
-                        Optional.empty(),
-                        QueryRequest.Limits.INTERACTIVE)
+        return query.request(Map.of(), true, Optional.empty(), QueryRequest.Limits.INTERACTIVE)
                 .chargedTo(principal.account());
     }
 }

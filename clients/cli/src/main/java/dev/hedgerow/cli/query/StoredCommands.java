@@ -1,0 +1,187 @@
+package dev.hedgerow.cli.query;
+
+import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.client.StoredQueries;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code stored add|list|run|delete}. */
+@Command(
+        name = "stored",
+        description = {
+            "Add, list, run and delete stored queries",
+            "A stored query has a name and typed parameters. It is versioned with its branch."
+        })
+public final class StoredCommands {
+    private final Session session;
+
+    public StoredCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "add", description = "Add a Cypher query to a branch, or replace it")
+    int add(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(
+                            paramLabel = "CYPHER",
+                            description = "The query; - reads it from the standard input")
+                    String cypher,
+            @Option(
+                            names = {"-t", "--type"},
+                            paramLabel = "NAME=TYPE",
+                            description =
+                                    "A parameter that callers give, such as limit=I32 or tag=String?")
+                    @Nullable List<String> types,
+            @Option(
+                            names = {"-p", "--parameter"},
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "The default of a parameter, or without a type a constant")
+                    @Nullable List<String> parameters,
+            @Option(names = "--mutation", description = "The query changes the graph")
+                    boolean mutation,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            description = "What it does, for people and agents")
+                    Optional<String> description)
+            throws IOException {
+        Map<String, String> declared = Arguments.texts(types);
+        Map<String, @Nullable Object> values = Arguments.values(parameters);
+        Arguments.texts(parameters)
+                .forEach((parameter, text) -> {
+                    // a number must not lose digits before its type is known
+                    if (declared.getOrDefault(parameter, "").matches("(String|Decimal|enum).*")) {
+                        values.put(parameter, Arguments.typed(text));
+                    }
+                });
+        var query =
+                new GraphQuery.SaveGraphQuery(
+                        cypher.equals("-") ? InputFiles.standard() : cypher,
+                        Optional.of(values),
+                        Optional.of(declared),
+                        Optional.of(mutation ? "mutation" : "saved"),
+                        description);
+        return printCommit(
+                session,
+                "Saved " + name,
+                address,
+                stored(address).save(address.branch(), name, query));
+    }
+
+    @Command(name = "list", description = "List the stored queries with their parameters")
+    int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
+        GraphQuery.GraphQueries saved = stored(address).list(address.at());
+        Table table = Table.of("NAME", "KIND", "PARAMETERS", "DESCRIPTION");
+        saved.queries()
+                .forEach(query ->
+                        table.row(
+                                query.name(),
+                                query.kind(),
+                                signature(query),
+                                query.description().orElse("")));
+        return session.answer(saved, _ -> session.table(table, "There are no stored queries."));
+    }
+
+    private static String signature(GraphQuery query) {
+        return query.types().orElse(Map.of()).entrySet().stream()
+                .map(each ->
+                        each.getKey()
+                                + ": "
+                                + each.getValue()
+                                + (query.parameters().containsKey(each.getKey())
+                                        ? " = " + query.parameters().get(each.getKey())
+                                        : ""))
+                .collect(Collectors.joining(", "));
+    }
+
+    @Command(name = "run", description = "Run a stored query by its name")
+    int run(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--defined-at",
+                            paramLabel = "VIEW",
+                            description = "Run the text that this view has; default: the same view")
+                    Optional<String> definedAt,
+            @Option(
+                            names = {"-p", "--parameter"},
+                            paramLabel = "NAME=VALUE",
+                            description = "A parameter; the value takes its declared type")
+                    @Nullable List<String> parameters,
+            @Option(
+                            names = "--format",
+                            paramLabel = "FORMAT",
+                            defaultValue = "table",
+                            description = "table, csv, jsonl or markdown")
+                    ResultFormat format,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            description = "The message of the commit, if there is one")
+                    Optional<String> message,
+            @Option(names = "--timeout", paramLabel = "SECONDS", description = "Default: 10")
+                    Optional<Double> timeout,
+            @Option(names = "--max-rows", paramLabel = "N", description = "As for 'query'")
+                    Optional<Integer> maxRows,
+            @Option(names = "--wait", description = "First wait for the vectors of @embed")
+                    boolean waitForVectors)
+            throws IOException {
+        var runner = new QueryRunner(session, format);
+        var run =
+                new GraphQuery.RunGraphQuery(
+                        Optional.of(Arguments.typed(parameters)),
+                        address.at(),
+                        definedAt,
+                        Optional.empty(),
+                        Arguments.milliseconds(timeout),
+                        runner.maxRows(maxRows),
+                        message,
+                        Optional.of(runner.id()),
+                        Optional.of(waitForVectors));
+        StoredQueries stored = stored(address);
+        return runner.run(() -> stored.run(name, run), () -> stored.rows(name, run));
+    }
+
+    @Command(name = "delete", description = "Delete a stored query from a branch")
+    int delete(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "NAME") String name) {
+        return printCommit(
+                session,
+                "Deleted " + name,
+                address,
+                stored(address).delete(address.branch(), name));
+    }
+
+    /** Prints what a commit of queries did. */
+    public static int printCommit(
+            Session session, String what, GraphAddress address, GraphQuery.GraphQueries saved) {
+        return session.answer(
+                saved,
+                _ ->
+                        session.print(
+                                "%s: %s@%s at %s"
+                                        .formatted(
+                                                what,
+                                                saved.graph(),
+                                                address.branch(),
+                                                saved.commit())));
+    }
+
+    private StoredQueries stored(GraphAddress address) {
+        return session.node().graph(address.graph()).stored();
+    }
+}

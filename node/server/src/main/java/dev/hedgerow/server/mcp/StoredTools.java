@@ -1,0 +1,290 @@
+package dev.hedgerow.server.mcp;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.mcp.ToolAnswer.Content;
+import dev.hedgerow.server.mcp.ToolDescription.Effect;
+import dev.hedgerow.server.mcp.ToolSet.Tool;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Stored queries as tools. {@code list_queries} and {@code run_query} reach all of them. A token
+ * that names its graphs also gets a tool {@code GRAPH__QUERY} for each saved query and mutation of
+ * their main branches, and one that is limited to queries gets nothing else.
+ */
+final class StoredTools {
+    private static final String SEPARATOR = "__";
+    private static final int LISTED_MAX = 500;
+    private static final int PAGE = 100;
+
+    /** The longest name that the APIs of the common models accept. */
+    private static final int NAME_MAX = 64;
+
+    private static final int PREFIX_MAX = 24;
+    private static final int HASH_DIGITS = 12;
+
+    private final ToolDescription generic;
+    private final ToolCall caller;
+    private final Map<String, Object> self;
+
+    /**
+     * @param generic the description of {@code run_query}
+     * @param caller a call without arguments
+     */
+    StoredTools(ToolDescription generic, ToolCall caller) {
+        this.generic = generic;
+        this.caller = caller;
+        this.self = caller.get("/v1/tokens/self", Map.of());
+    }
+
+    static Map<String, ToolFunction> functions() {
+        return Map.of(
+                "list_queries",
+                StoredTools::page,
+                "run_query",
+                call -> run(call, Optional.empty()));
+    }
+
+    private static ToolAnswer page(ToolCall call) {
+        Map<String, Object> page =
+                call.get(
+                        call.ofGraph("/queries"),
+                        Map.of(
+                                "at",
+                                call.optional("at"),
+                                "after",
+                                call.optional("after"),
+                                "limit",
+                                Optional.of(String.valueOf(PAGE))));
+        var queries = new ArrayList<Map<String, Object>>();
+        for (Object each : ReadTools.list(page, "queries")) {
+            var query = ReadTools.fields((Map<?, ?>) each, "name", "kind", "description", "types");
+            Map<?, ?> defaults = defaults((Map<?, ?>) each);
+            if (!defaults.isEmpty()) {
+                query.put("defaults", defaults);
+            }
+            queries.add(query);
+        }
+        List<Object> shown = AnswerSize.fitting(queries);
+        var content = ReadTools.fields(page, "graph", "next");
+        content.put("queries", shown);
+        if (shown.size() < queries.size()) {
+            // a query that is too large for any answer is skipped
+            content.put(
+                    "next", String.valueOf(queries.get(Math.max(0, shown.size() - 1)).get("name")));
+        }
+        return new Content(content);
+    }
+
+    private static Map<?, ?> object(Map<?, ?> of, String name) {
+        return of.get(name) instanceof Map<?, ?> map ? map : Map.of();
+    }
+
+    private static Map<?, ?> defaults(Map<?, ?> query) {
+        var defaults = new LinkedHashMap<>(object(query, "parameters"));
+        defaults.keySet().retainAll(object(query, "types").keySet());
+        return defaults;
+    }
+
+    private static ToolAnswer run(ToolCall call, Optional<String> definedAt) {
+        Map<String, Object> result =
+                call.post(
+                        call.ofGraph(
+                                "/queries/%s/run".formatted(ToolCall.encoded(call.text("name")))),
+                        Map.of(
+                                "parameters",
+                                        Optional.ofNullable(call.arguments().get("parameters")),
+                                "at", call.optional("at"),
+                                "definedAt", definedAt,
+                                "message", call.optional("message"),
+                                "maxRows", Optional.of(call.number("max_rows", ReadTools.ROWS))));
+        Map<String, Object> content =
+                ReadTools.rows(
+                        result,
+                        _ ->
+                                "There are more rows. Use narrower parameters, or raise the maximum number of rows.");
+        content.putAll(ReadTools.fields(object(result, "written"), "counts"));
+        return new Content(content);
+    }
+
+    /** Whether the caller can only run stored queries. */
+    boolean isLimited() {
+        return self.containsKey("queries");
+    }
+
+    /** Whether a name has the form of such a tool. */
+    static boolean isName(String name) {
+        return name.contains(SEPARATOR);
+    }
+
+    /** The first tools of the caller, by graph and name. */
+    List<Tool> list() {
+        return tools(_ -> true, _ -> true, LISTED_MAX);
+    }
+
+    Optional<Tool> find(String name) {
+        return tools(graph -> name.startsWith(prefix(graph)), name::equals, 1).stream().findFirst();
+    }
+
+    private List<Tool> tools(Predicate<String> graphs, Predicate<String> names, int limit) {
+        var tools = new ArrayList<Tool>();
+        for (Object each : ReadTools.list(self, "graphs")) {
+            String graph = String.valueOf(each);
+            if (tools.size() < limit && graphs.test(graph)) {
+                queries(graph).stream()
+                        .filter(query -> isOffered(String.valueOf(query.get("kind"))))
+                        .filter(query -> names.test(name(graph, String.valueOf(query.get("name")))))
+                        .limit(limit - tools.size())
+                        .map(query -> tool(graph, query))
+                        .forEach(tools::add);
+            }
+        }
+        return tools;
+    }
+
+    private boolean isOffered(String kind) {
+        return kind.equals("mutation")
+                ? !"read".equals(self.get("right"))
+                : kind.equals("saved") || isLimited();
+    }
+
+    private List<Map<?, ?>> queries(String graph) {
+        var all = new ArrayList<Map<?, ?>>();
+        Optional<String> after = Optional.empty();
+        try {
+            do {
+                Map<String, Object> page =
+                        caller.get(
+                                "/v1/graphs/%s/queries".formatted(ToolCall.encoded(graph)),
+                                Map.of("after", after, "limit", Optional.of("1000")));
+                ReadTools.list(page, "queries").forEach(each -> all.add((Map<?, ?>) each));
+                after = Optional.ofNullable(page.get("next")).map(String::valueOf);
+            } while (after.isPresent());
+        } catch (HedgerowException e) {
+            // a graph that was deleted meanwhile has no tools
+            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+                throw e;
+            }
+        }
+        return all;
+    }
+
+    private static String plain(String text, int max) {
+        String plain = text.replaceAll("[^A-Za-z0-9_-]", "_");
+        return plain.substring(0, Math.min(max, plain.length()));
+    }
+
+    private static String prefix(String graph) {
+        return plain(graph, PREFIX_MAX) + SEPARATOR;
+    }
+
+    /**
+     * A name that had to be changed, or could be split in two ways, ends with a hash of the real
+     * ones.
+     */
+    static String name(String graph, String query) {
+        String name = plain(prefix(graph) + query, NAME_MAX);
+        if (name.equals(graph + SEPARATOR + query) && name.indexOf(SEPARATOR) == graph.length()) {
+            return name;
+        }
+        String hash =
+                UUID.nameUUIDFromBytes((graph + "@" + query).getBytes(StandardCharsets.UTF_8))
+                        .toString();
+        return plain(name, NAME_MAX - HASH_DIGITS - 1)
+                + "-"
+                + hash.substring(hash.length() - HASH_DIGITS);
+    }
+
+    /**
+     * The options of {@code run_query} begin with an underscore here, so that the parameters have
+     * their own names.
+     */
+    private Tool tool(String graph, Map<?, ?> query) {
+        String name = String.valueOf(query.get("name"));
+        boolean writes = "mutation".equals(query.get("kind"));
+        Map<?, ?> types = object(query, "types");
+        Map<?, ?> defaults = defaults(query);
+        var properties = new LinkedHashMap<String, Object>();
+        var required = new ArrayList<String>();
+        types.forEach((parameter, type) -> {
+            Map<String, Object> schema = TypeSchemas.of(String.valueOf(type));
+            Optional.ofNullable(defaults.get(parameter))
+                    .filter(value -> !(value instanceof Map))
+                    .ifPresent(value -> schema.put("default", value));
+            properties.put(String.valueOf(parameter), schema);
+            if (!String.valueOf(type).strip().endsWith("?") && !defaults.containsKey(parameter)) {
+                required.add(String.valueOf(parameter));
+            }
+        });
+        for (String option :
+                writes
+                        ? List.of("at", "max_rows", "message", "idempotency_key")
+                        : List.of("at", "max_rows")) {
+            properties.putIfAbsent(
+                    "_" + option, object(object(generic.input(), "properties"), option));
+        }
+        var description =
+                new ToolDescription(
+                        name(graph, name),
+                        name,
+                        query.get("description") instanceof String text
+                                ? text
+                                : "Runs the stored query '%s' of the graph %s."
+                                        .formatted(name, graph),
+                        writes ? Effect.DESTROY : Effect.READ,
+                        Map.of(
+                                "type",
+                                "object",
+                                "properties",
+                                properties,
+                                "required",
+                                required,
+                                "additionalProperties",
+                                false),
+                        generic.output());
+        // the text of main is the one that the description is about
+        return new Tool(
+                description,
+                call ->
+                        run(
+                                generic(
+                                        call,
+                                        graph,
+                                        name,
+                                        types.keySet()::contains,
+                                        properties.keySet()::contains),
+                                Optional.of("main")));
+    }
+
+    /**
+     * The same call with the arguments of {@code run_query}. The route refuses what is neither a
+     * parameter nor an option.
+     */
+    private static ToolCall generic(
+            ToolCall call,
+            String graph,
+            String name,
+            Predicate<String> isParameter,
+            Predicate<String> isKnown) {
+        var parameters = new LinkedHashMap<String, Object>();
+        var arguments =
+                new LinkedHashMap<String, Object>(
+                        Map.of("graph", graph, "name", name, "parameters", parameters));
+        call.arguments()
+                .forEach((key, value) -> {
+                    if (isKnown.test(key) && !isParameter.test(key)) {
+                        arguments.put(key.substring(1), value);
+                    } else {
+                        parameters.put(key, value);
+                    }
+                });
+        return new ToolCall(arguments, Map.of(), call.caller(), call.requests());
+    }
+}
