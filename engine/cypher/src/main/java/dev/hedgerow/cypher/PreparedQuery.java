@@ -274,9 +274,10 @@ public final class PreparedQuery {
                     "Commands for indexes, constraints and databases are not supported here.");
         }
         if (batches != null) {
+            // LangChain and LlamaIndex look for the last four words, and then try again
             throw CypherError.IN_EXPLICIT_TRANSACTION.at(
                     Position.START,
-                    "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction.");
+                    "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction, only in an implicit transaction.");
         }
         Budget budget = budget(limits);
         var context = new CallContext(graph, budget, environment.clock(), environment.random());

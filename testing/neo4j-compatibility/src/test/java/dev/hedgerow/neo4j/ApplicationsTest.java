@@ -40,7 +40,13 @@ final class ApplicationsTest {
 
     @BeforeAll
     static void start() {
-        node = new BoltNode(folder);
+        node =
+                new BoltNode(
+                        folder,
+                        "--embedding-models",
+                        "Xenova/all-MiniLM-L6-v2",
+                        "--embedding-hub",
+                        System.getenv().getOrDefault("HF_ENDPOINT", "https://huggingface.co"));
     }
 
     @AfterAll
@@ -120,6 +126,26 @@ final class ApplicationsTest {
                     .extracting(row -> row.get(0).asString())
                     .containsExactly("Ada WROTE_ABOUT Analytical Engine");
         }
+    }
+
+    @Test
+    void langChainSearchesItsVectorStore() throws IOException, InterruptedException {
+        python("langchain", "with_langchain_vectors.py", node.graph("vectors"));
+    }
+
+    @Test
+    void llamaIndexSearchesItsStores() throws IOException, InterruptedException {
+        python("retrieval", "with_llama_index.py", node.graph("llama"));
+    }
+
+    @Test
+    void graphitiAddsSearchesAndInvalidatesAFact() throws IOException, InterruptedException {
+        python("retrieval", "with_graphiti.py", node.graph("graphiti"));
+    }
+
+    @Test
+    void lightRagKeepsItsGraph() throws IOException, InterruptedException {
+        python("retrieval", "with_lightrag.py", node.graph("rag"));
     }
 
     @Test

@@ -6,8 +6,8 @@ import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.Driver;
 import org.neo4j.driver.GraphDatabase;
@@ -17,14 +17,17 @@ final class BoltNode implements AutoCloseable {
     private final PackagedNode node;
     private final Path folder;
 
-    BoltNode(Path folder) {
+    /**
+     * @param flags further ones of {@code hedgerow up}
+     */
+    BoltNode(Path folder, String... flags) {
         this.folder = folder;
         node =
                 new PackagedNode(
                         PackagedNode.distribution(),
                         folder.resolve("data"),
                         Environment.system(),
-                        List.of("--bolt-port", "0"));
+                        Stream.concat(Stream.of("--bolt-port", "0"), Stream.of(flags)).toList());
         node.start();
     }
 
