@@ -35,6 +35,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -294,6 +295,54 @@ final class ComputedVectorsTest {
         assertThat(server.texts()).isEmpty();
         run(ViewAddress.MAIN, "MATCH (n:Note) SET n.body = 'i'");
         check(await(ViewAddress.MAIN), true);
+    }
+
+    @Test
+    void vectorsThatExceedTheMemoryAreFilledInPartsAndMoveToAFile() {
+        restart();
+        graph =
+                graphs.create(
+                        new CreateGraph(
+                                "default",
+                                "wide",
+                                "node Note { id: I64 @key  body: String  v: Vector(4096)? @embed(\"body\") }",
+                                "g.pg",
+                                "ann"));
+        var elements = new float[4096];
+        Arrays.fill(elements, 1);
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(elements)));
+        run(ViewAddress.MAIN, "UNWIND range(1, 2100) AS i CREATE (:Note {id: i, body: 'a'})");
+        assertThat(run(ViewAddress.MAIN, "MATCH (n:Note) RETURN count(n.v)"))
+                .containsExactly(List.of(2100L));
+        assertThat(folder).isNotEmptyDirectory();
+        assertThat(queries.bytes()).isLessThan(budget);
+    }
+
+    @Test
+    void sweepKeepsTheVectorsOfOldCommitsKeysAndEdges() {
+        graph =
+                graphs.create(
+                        new CreateGraph(
+                                "default",
+                                "keys",
+                                "node N { name: String @key  v: Vector(6)? @embed(\"name\") } edge E: N -> N { why: String  v: Vector(6)? @embed(\"why\") }",
+                                "g.pg",
+                                "ann"));
+        run(ViewAddress.MAIN, "CREATE (n:N {name: 'key'})-[:E {why: 'old'}]->(n)");
+        run(ViewAddress.MAIN, "MATCH ()-[e]->() SET e.why = 'new'");
+        List<String> texts = List.of("key", "old", "new", "garbage");
+        texts.forEach(text ->
+                graphs.storeVectors(
+                        graph.id(),
+                        0,
+                        "m",
+                        Map.of(text, new Vector(EmbeddingServer.vector(text)))));
+        assertThat(graphs.sweepVectors(graph.id(), _ -> {}, _ -> {})).isOne();
+        try (GraphView view = graph.view(ViewAddress.MAIN)) {
+            assertThat(texts)
+                    .filteredOn(text -> view.vector("m", text, 6).isPresent())
+                    .containsExactly("key", "old", "new");
+        }
     }
 
     @Test

@@ -133,23 +133,14 @@ class McpTest {
 
     @Test
     void searchReturnsThePassageOfALongText() {
-        McpSyncClient admin = client(node.token().orElseThrow()).build();
         name += "-notes";
-        call(
-                admin,
-                "create_graph",
-                "schema",
-                "node Note { code: String @key  body: String @index(text) }");
+        person.graphs().create(name, "node Note { code: String @key  body: String @index(text) }");
+        graph = person.graph(name);
         String body = "Nothing here. ".repeat(3_000) + "Hedges shelter birds.";
-        call(
-                admin,
-                "write",
-                "branch",
-                "main",
-                "cypher",
-                "CREATE (:Note {code: 'n', body: '%s'})".formatted(body));
-        JsonNode hit = content(call(admin, "search", "text", "birds")).at("/hits/0");
-        assertThat(hit.at("/node/key").asString()).isEqualTo("n");
+        write("main", "CREATE (:Note {code: 'n', body: '%s'})".formatted(body));
+        JsonNode found = content(call(client(agentToken).build(), "search", "text", "birds"));
+        JsonNode hit = found.at("/hits/0");
+        assertThat(hit.at("/node/key").asString()).as(found.toString()).isEqualTo("n");
         assertThat(hit.path("passage").asString()).contains("Hedges shelter birds");
         assertThat(hit.at("/node/properties/body").asString()).hasSizeLessThan(600).endsWith("…");
     }
