@@ -5,7 +5,7 @@ import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.columns.table.Tables;
-import dev.hedgerow.columns.table.VectorFill;
+import dev.hedgerow.columns.vector.VectorFill;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,7 +1,7 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.VectorFill;
+import dev.hedgerow.columns.vector.VectorFill;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;

@@ -299,6 +299,7 @@ final class ComputedVectorsTest {
 
     @Test
     void vectorsThatExceedTheMemoryAreFilledInPartsAndMoveToAFile() {
+        budget = 60 << 20;
         restart();
         graph =
                 graphs.create(
@@ -315,7 +316,7 @@ final class ComputedVectorsTest {
         assertThat(run(ViewAddress.MAIN, "MATCH (n:Note) RETURN count(n.v)"))
                 .containsExactly(List.of(2100L));
         assertThat(folder).isNotEmptyDirectory();
-        assertThat(queries.bytes()).isLessThan(budget);
+        assertThat(queries.bytes()).isLessThan(8 << 20);
     }
 
     @Test

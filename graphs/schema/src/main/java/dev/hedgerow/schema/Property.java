@@ -74,14 +74,14 @@ public record Property(
      * @param source the name of the string property whose vector this is
      * @param model empty for the default model of the node
      */
-    public record Embedding(String source, Optional<String> model) {}
+    public record Embed(String source, Optional<String> model) {}
 
-    public Optional<Embedding> embedding() {
+    public Optional<Embed> embedding() {
         return annotations.stream()
                 .filter(each -> each.name().equals(Annotation.EMBED))
                 .findFirst()
                 .map(each ->
-                        new Embedding(
+                        new Embed(
                                 each.argument().orElseThrow().toString(),
                                 Optional.ofNullable(each.options().get("model"))
                                         .map(Object::toString)));

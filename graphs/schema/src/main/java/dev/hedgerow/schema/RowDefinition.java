@@ -164,7 +164,7 @@ public final class RowDefinition {
     private static List<ComputedVector> computedVectors(List<Property> properties) {
         var found = new ArrayList<ComputedVector>();
         for (Property vector : properties) {
-            Property.Embedding embedding = vector.embedding().orElse(null);
+            Property.Embed embedding = vector.embedding().orElse(null);
             if (embedding != null
                     && vector.nullable()
                     && vector.type() instanceof ValueType.VectorOf) {

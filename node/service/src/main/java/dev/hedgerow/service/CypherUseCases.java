@@ -129,7 +129,7 @@ public final class CypherUseCases {
      *
      * @throws HedgerowException INVALID_REQUEST if the graph has nothing to search
      */
-    public RowSearch.Ranking search(
+    public RowSearch.RankedHits search(
             Principal principal, String graph, ViewAddress at, RowSearch.RankRequest request) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "search", graph);
         return HybridSearch.run(queries, open, past(open, at), request, principal.account());

@@ -88,7 +88,7 @@ public final class RowSearch {
      */
     public record RankRequest(
             String text,
-            Meaning meaning,
+            VectorSource meaning,
             Weights weights,
             List<String> types,
             int limit,
@@ -103,7 +103,7 @@ public final class RowSearch {
      * @param vector instead of that of the text; empty if there is none
      * @param model embeds the text for vectors without {@code @embed}
      */
-    public record Meaning(List<Double> vector, Optional<String> model) {}
+    public record VectorSource(List<Double> vector, Optional<String> model) {}
 
     /** Of the rankings in their fusion; 0 leaves one out. */
     public record Weights(double text, double vector) {}
@@ -115,7 +115,7 @@ public final class RowSearch {
      * @param vectors the names of the properties that were or could be searched as vectors
      * @param missingVectors rows of the searched types whose vector is not computed yet
      */
-    public record Ranking(
+    public record RankedHits(
             String graph,
             GraphVersion version,
             List<Hit> hits,

@@ -32,6 +32,7 @@ final class PackagesTest {
                     "dev.hedgerow.packagednode.PackagedCommand",
                     "dev.hedgerow.packagednode.PageExamples",
                     "dev.hedgerow.packagednode.SystemCommand",
+                    "dev.hedgerow.testsupport.EmbeddingServer",
                     "dev.hedgerow.testsupport.Mutant",
                     "dev.hedgerow.testsupport.TestStores");
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
-import dev.hedgerow.columns.table.ColumnDocuments;
+import dev.hedgerow.columns.read.ColumnDocuments;
 import dev.hedgerow.search.IndexDefinition;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.hedgerow.columns.open;
 
-import dev.hedgerow.columns.table.ColumnDocuments;
+import dev.hedgerow.columns.read.ColumnDocuments;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.CypherError;

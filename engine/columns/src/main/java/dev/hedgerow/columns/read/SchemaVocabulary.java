@@ -96,7 +96,7 @@ public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
                 property.type().toString(),
                 property.nullable(),
                 property.defaultValue().map(new ColumnType(property.type())::visible),
-                property.embedding().flatMap(Property.Embedding::model),
+                property.embedding().flatMap(Property.Embed::model),
                 value -> {
                     Map<String, @Nullable Object> row = new HashMap<>();
                     row.put(property.name(), RawValues.of(property.type(), value));

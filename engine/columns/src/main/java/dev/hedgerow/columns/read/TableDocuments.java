@@ -2,7 +2,6 @@ package dev.hedgerow.columns.read;
 
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
-import dev.hedgerow.columns.table.ColumnDocuments;
 import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.cypher.ValueRange;

@@ -11,6 +11,7 @@ import dev.hedgerow.columns.chunk.IntChunk;
 import dev.hedgerow.columns.chunk.LongChunk;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.chunk.TextChunk;
+import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.cypher.TextMatch;
 import dev.hedgerow.cypher.ValueRange;

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
 import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
+import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenValues;

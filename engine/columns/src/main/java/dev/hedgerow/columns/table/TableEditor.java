@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;

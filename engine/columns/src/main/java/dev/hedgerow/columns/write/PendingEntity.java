@@ -1,8 +1,8 @@
 package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.table.ColumnType;
-import dev.hedgerow.columns.table.ComputedVectors;
 import dev.hedgerow.columns.table.EntityTable;
+import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;

@@ -1,9 +1,9 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.read.ColumnDocuments;
 import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.NumericIds;
 import dev.hedgerow.columns.read.TablesGraph;
-import dev.hedgerow.columns.table.ColumnDocuments;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;

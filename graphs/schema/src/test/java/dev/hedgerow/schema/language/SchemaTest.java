@@ -155,7 +155,7 @@ class SchemaTest {
         assertThat(property("Person", "tags").merge()).isEqualTo(MergePolicy.UNION);
         assertThat(property("Person", "age").merge()).isEqualTo(MergePolicy.MANUAL);
         assertThat(property("Person", "bio").embedding())
-                .contains(new Property.Embedding("summary", Optional.empty()));
+                .contains(new Property.Embed("summary", Optional.empty()));
         assertThat(people().edge(6).description()).contains("Shares");
     }
 

@@ -48,7 +48,7 @@ final class SearchRoutes {
         CellViews.Form form = CypherRoutes.form(call);
         FindResult.SearchRequest body = call.body(FindResult.SearchRequest.class);
         ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
-        RowSearch.Ranking ranking =
+        RowSearch.RankedHits ranking =
                 restContext
                         .useCases()
                         .cypher()
@@ -78,7 +78,7 @@ final class SearchRoutes {
         }
         return new RowSearch.RankRequest(
                 text,
-                new RowSearch.Meaning(body.vector().orElse(List.of()), body.model()),
+                new RowSearch.VectorSource(body.vector().orElse(List.of()), body.model()),
                 weights,
                 types,
                 within("limit", body.limit().orElse(HITS), 1, HITS_MAX),

@@ -14,7 +14,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.RowSearch.Hit;
 import dev.hedgerow.service.RowSearch.Passage;
 import dev.hedgerow.service.RowSearch.RankRequest;
-import dev.hedgerow.service.RowSearch.Ranking;
+import dev.hedgerow.service.RowSearch.RankedHits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ public final class HybridSearch {
      * @throws HedgerowException INVALID_REQUEST if there is nothing to search; those of a query,
      *     and of an embedding model
      */
-    public static Ranking run(
+    public static RankedHits run(
             Queries queries,
             Graph graph,
             ViewAddress requested,
@@ -115,7 +115,7 @@ public final class HybridSearch {
         if (answer.truncated()) {
             warnings.add("Further hits were left out, because the result is too large.");
         }
-        return new Ranking(
+        return new RankedHits(
                 graph.entry().name(),
                 answer.version(),
                 answer.rows().stream().map(row -> hit(row, plan)).toList(),
@@ -177,7 +177,7 @@ public final class HybridSearch {
         return plan.typesNamed(type, isNode)
                 .flatMap(each -> each.properties().stream())
                 .flatMap(each -> each.embedding().stream())
-                .map(Property.Embedding::source)
+                .map(Property.Embed::source)
                 .flatMap(source ->
                         values.get(source) instanceof String text
                                 ? Stream.of(new Passage(source, beginning(text), List.of()))

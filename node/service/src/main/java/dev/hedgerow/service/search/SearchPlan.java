@@ -142,7 +142,7 @@ final class SearchPlan {
         }
         Optional<Property> property = property(index);
         String name = String.join("|", index.labels()) + "." + index.properties().getFirst();
-        Optional<Property.Embedding> embedding = property.flatMap(Property::embedding);
+        Optional<Property.Embed> embedding = property.flatMap(Property::embedding);
         Optional<String> model =
                 embedding.isPresent() ? embedding.get().model() : request.meaning().model();
         int given = request.meaning().vector().size();

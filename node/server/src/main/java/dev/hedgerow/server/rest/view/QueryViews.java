@@ -53,7 +53,7 @@ public final class QueryViews {
     }
 
     public static FindResult.SearchResult ranking(
-            RowSearch.Ranking ranking, String at, CellViews.Form form) {
+            RowSearch.RankedHits ranking, String at, CellViews.Form form) {
         var cells = new CellViews(ranking.version(), form, ranking.vectors());
         return new FindResult.SearchResult(
                 ranking.graph(),

@@ -1,4 +1,4 @@
-package dev.hedgerow.columns.table;
+package dev.hedgerow.columns.read;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.VectorValue;

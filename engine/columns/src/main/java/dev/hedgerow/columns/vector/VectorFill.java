@@ -1,6 +1,10 @@
-package dev.hedgerow.columns.table;
+package dev.hedgerow.columns.vector;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.EntityTable;
+import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.RowDefinition.ComputedVector;

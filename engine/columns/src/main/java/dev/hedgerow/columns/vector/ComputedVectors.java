@@ -1,5 +1,10 @@
-package dev.hedgerow.columns.table;
+package dev.hedgerow.columns.vector;
 
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.EdgeTable;
+import dev.hedgerow.columns.table.EntityTable;
+import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition.ComputedVector;
@@ -21,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class ComputedVectors {
     private ComputedVectors() {}
 
-    static boolean isComputed(@Nullable Object stored) {
+    /** Whether a value in the form of storage is one. */
+    public static boolean isComputed(@Nullable Object stored) {
         return stored instanceof VectorValue vector && vector.computedBy() != 0;
     }
 
@@ -114,7 +120,7 @@ public final class ComputedVectors {
     }
 
     /** Any vector in a file: its mark, and its floats. */
-    static byte[] encode(Object stored) {
+    public static byte[] encode(Object stored) {
         var vector = (VectorValue) stored;
         ByteBuffer bytes =
                 ByteBuffer.allocate(Long.BYTES + Float.BYTES * vector.dimensions())
@@ -125,7 +131,7 @@ public final class ComputedVectors {
         return bytes.array();
     }
 
-    static Object decode(byte[] encoded) {
+    public static Object decode(byte[] encoded) {
         ByteBuffer bytes = ByteBuffer.wrap(encoded);
         long computedBy = bytes.getLong();
         var elements = new float[bytes.remaining() / Float.BYTES];
