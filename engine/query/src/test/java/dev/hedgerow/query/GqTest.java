@@ -3,12 +3,15 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -336,6 +339,7 @@ class GqTest {
                 omnigraph
                 node Slot { @key(day, room) day: Date  room: I32 }
                 node Doc { slug: String @key  body: String @index  a: Vector(2, distance = "dot")? @index  b: Vector(2)?  c: Vector(2, distance = "cosine")?  @index(b) }
+                node Chunk { text: String  e: Vector(2) @embed("text") }
                 edge Cites: Doc -> Doc
                 edge Next: Doc -> Doc { @key(@src, @dst) }
                 edge At: Doc -> Slot { n: I32  @key(@src, @dst, n) }
@@ -378,6 +382,7 @@ class GqTest {
                         "a: Vector(2)? @index(metric: dot)",
                         "b: Vector(2)? @index(metric: l2)",
                         "c: Vector(2)? @index(metric: cosine)",
+                        "e: Vector(2)? @embed",
                         "english_v1");
         assertThatThrownBy(() ->
                         Schemas.parse(
@@ -473,6 +478,28 @@ class GqTest {
                         graph.run(
                                 "match { $d: Doc }\nreturn { $d } order { nearest($d.v, [1, 2, 3]) } limit 1"))
                 .hasMessageStartingWith("2:23: ");
+    }
+
+    @Test
+    void hopsSearchFromTheBoundEndAndNotForEachPair() {
+        var request =
+                new QueryRequest(
+                        "query q() { match { $a knows{1,2} $b  $b <knows>{2,9} $c  $c: Person { name: \"cyd\" } } return { $a } }",
+                        Map.of(),
+                        Optional.empty(),
+                        QueryRequest.Limits.INTERACTIVE);
+
+        var plan =
+                node.queries
+                        .prepare(people.graph(), ViewAddress.MAIN, request.in(Cypher.Language.GQ2))
+                        .plan();
+
+        assertThat(plan)
+                .filteredOn(step -> step.toString().contains("BreadthFirstExpand"))
+                .hasSize(2);
+        assertThat(plan)
+                .filteredOn(step -> step.toString().matches("(?s).*(Scan|Seek).*"))
+                .hasSize(1);
     }
 
     @Test

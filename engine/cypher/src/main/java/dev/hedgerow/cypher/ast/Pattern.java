@@ -34,7 +34,13 @@ public record Pattern(
         /** Nodes; no relationship occurs twice in the whole {@code MATCH}. */
         TRAIL,
         /** Nothing. */
-        ACYCLIC
+        ACYCLIC,
+        /**
+         * Not a mode of GQL, but the hops of {@code .gq}: one match for each pair of nodes whose
+         * shortest distance is within the bounds. Only a loop leads back to the start. The pattern
+         * has one relationship with a length, and names neither it nor the path.
+         */
+        DISTANCE
     }
 
     public Pattern withPath(@Nullable String name) {

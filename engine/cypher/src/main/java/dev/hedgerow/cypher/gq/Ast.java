@@ -107,7 +107,7 @@ final class Ast {
                 List.of(from, to),
                 List.of(edge),
                 Pattern.Selector.ALL,
-                Pattern.Mode.TRAIL,
+                edge.length() == null ? Pattern.Mode.TRAIL : Pattern.Mode.DISTANCE,
                 null,
                 edge.position());
     }

@@ -2,9 +2,7 @@ package dev.hedgerow.cypher.gq;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphVocabulary.DeclaredType;
-import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.ast.Clause;
-import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Pattern;
@@ -164,46 +162,14 @@ final class BlockTranslator {
                         null,
                         null,
                         link.direction(),
-                        hops.max() == 1 ? null : new Pattern.Length(1, hops.max()),
+                        hops.max() == 1 ? null : new Pattern.Length(hops.min(), hops.max()),
                         position);
         Pattern pattern =
                 Ast.pattern(
                         Ast.node(link.from(), position),
                         relationship,
                         Ast.node(link.to(), position));
-        if (hops.max() == 1) {
-            return new Step(pattern, new ArrayList<>());
-        }
-        // the bounds are those of the shortest distance, and only a loop returns to the start
-        Expression.Variable path = context.variable("path", position);
-        Expression length = Ast.call("length", position, path);
-        Expression differ =
-                Ast.compare(
-                        link.from().at(position),
-                        ComparisonOperator.NOT_EQUAL,
-                        link.to().at(position),
-                        position);
-        List<Expression> conditions =
-                hops.min() == 1
-                        ? List.of(
-                                Ast.chain(
-                                        BinaryOperator.OR,
-                                        List.of(
-                                                differ,
-                                                Ast.equal(length, Ast.literal(1L), position)),
-                                        position))
-                        : List.of(
-                                differ,
-                                Ast.compare(
-                                        length,
-                                        ComparisonOperator.GREATER_OR_EQUAL,
-                                        Ast.literal((long) hops.min()),
-                                        position));
-        return new Step(
-                pattern.withPath(path.name())
-                        .withSelector(
-                                Pattern.Selector.of(Pattern.Selector.Kind.SHORTEST, 1L, position)),
-                new ArrayList<>(conditions));
+        return new Step(pattern, new ArrayList<>());
     }
 
     /**

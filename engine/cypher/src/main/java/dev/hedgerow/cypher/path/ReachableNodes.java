@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the ends of paths of variable length by breadth-first search, each once. It replaces a
  * {@link VariableExpand} whose paths and duplicates do not matter. A shortest walk repeats nothing,
- * so every mode reaches the same nodes, except for the first one.
+ * so every mode reaches the same nodes, except for the first one. It also implements {@link
+ * Pattern.Mode#DISTANCE}, for which the least length bounds the depth.
  *
- * @param paths the step that is replaced; {@link #canReplace} holds for it
+ * @param paths the step that is replaced; {@link #canReplace} holds for it, or it has that mode
  */
 public record ReachableNodes(VariableExpand paths) implements Step {
     /** A greater least length, or a relationship that must be avoided, needs the paths. */
@@ -63,6 +64,8 @@ public record ReachableNodes(VariableExpand paths) implements Step {
 
         /** A trail without direction returns to its start only through a proper cycle. */
         private final boolean needsCycle;
+
+        private final boolean isDistance = path.mode() == Pattern.Mode.DISTANCE;
 
         private ValueIds places;
 
@@ -119,12 +122,15 @@ public record ReachableNodes(VariableExpand paths) implements Step {
                     expand(in, row, expanded++);
                     continue;
                 }
-                long node = nodes[startIsDue ? 0 : returned++];
+                int place = startIsDue ? 0 : returned++;
+                long node = nodes[place];
+                boolean isFarEnough =
+                        !isDistance || Math.max(1, depths[place]) >= path.length().min();
                 startIsDue = false;
-                if (!paths.into() && (allowed == null || allowed.contains(node))) {
+                if (!paths.into() && isFarEnough && (allowed == null || allowed.contains(node))) {
                     out.entities(paths.to().index())[size++] = node;
                 } else if (paths.into() && in.entities(paths.to().index())[row] == node) {
-                    size++;
+                    size += isFarEnough ? 1 : 0;
                     expanded = places.size();
                     returned = expanded;
                 }
@@ -149,7 +155,7 @@ public record ReachableNodes(VariableExpand paths) implements Step {
         /** Whether a relationship between two known nodes completes a path to the first one. */
         private boolean returnsToStart(int place, int other) {
             if (!needsCycle) {
-                return other == 0;
+                return other == 0 && (!isDistance || place == 0);
             }
             // from the start, it is a loop or a parallel relationship; else it joins two branches
             boolean closes = place == 0 || (other != 0 && branches[place] != branches[other]);

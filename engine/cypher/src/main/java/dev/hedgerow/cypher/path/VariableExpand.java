@@ -187,6 +187,8 @@ public record VariableExpand(
 
         private boolean repeats(long relationship, long node) {
             return switch (step.path().mode()) {
+                case DISTANCE ->
+                        throw new IllegalStateException("A distance needs a breadth-first search");
                 case WALK -> false;
                 case TRAIL -> contains(walked, depth, relationship);
                 case ACYCLIC -> contains(visited, depth + 1, node);

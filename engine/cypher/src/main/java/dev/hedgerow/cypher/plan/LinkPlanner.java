@@ -21,6 +21,7 @@ import dev.hedgerow.cypher.operator.UsedRelationships;
 import dev.hedgerow.cypher.operator.ValueToEntity;
 import dev.hedgerow.cypher.optimizer.QueryGraph.Link;
 import dev.hedgerow.cypher.path.PathStep;
+import dev.hedgerow.cypher.path.ReachableNodes;
 import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.ShortestPaths;
 import dev.hedgerow.cypher.path.VariableExpand;
@@ -134,15 +135,17 @@ final class LinkPlanner {
         Slot target = into ? bindings.slot(to) : bindings.introduce(to, Slot.Kind.NODE);
         Slot list = list(link);
         relationships.add(list, link);
-        return new VariableExpand(
-                source,
-                list,
-                target,
-                path,
-                into,
-                backwards,
-                into ? null : bindings.graph().nodes().get(to),
-                used);
+        var expand =
+                new VariableExpand(
+                        source,
+                        list,
+                        target,
+                        path,
+                        into,
+                        backwards,
+                        into ? null : bindings.graph().nodes().get(to),
+                        used);
+        return path.mode() == Pattern.Mode.DISTANCE ? new ReachableNodes(expand) : expand;
     }
 
     private void repeat(Link link, Pattern group, double rows) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.language.Syntax.Argument;
@@ -270,6 +271,9 @@ final class Parser {
             nullable = tokenStream.accept("?");
             for (Mark mark : marks.marks()) {
                 (AnnotationParser.isRule(mark) ? rules : own).add(mark);
+                // OmniGraph's inserts can omit such a vector, and the node computes only nullable
+                // ones
+                nullable |= isOmniGraph && mark.name().text().equals(Annotation.EMBED);
             }
         } finally {
             properties.add(new PropertySyntax(name, type, nullable, own));
