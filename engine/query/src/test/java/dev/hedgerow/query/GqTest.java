@@ -323,7 +323,7 @@ class GqTest {
         ERRORS.lines()
                 .forEach(line -> {
                     String[] parts = line.split(" \\| ", 2);
-                    String gq = "query q() { /* 😀 */\n" + parts[0].replace("^", "") + " }";
+                    String gq = "query q() { /* a comment */\n" + parts[0].replace("^", "") + " }";
                     assertThatThrownBy(() -> people.run(gq))
                             .as(line)
                             .isInstanceOf(HedgerowException.class)
@@ -413,8 +413,6 @@ class GqTest {
     @Test
     void textSearchFiltersAnywhereInAPattern() {
         GqFixture graph = documents();
-        String query =
-                "query q($none: String?) { match { $d: Doc  %s } return { $d.slug } order { $d.slug } }";
         Map.of(
                         "search($d.title, 'the graphs')", "[[a], [b], [d]]",
                         "match_text($d.body, 'runs')", "[[a]]",
@@ -425,7 +423,12 @@ class GqTest {
                         "$x cites $d  search($x.title, 'tree')", "[[a]]",
                         "search($d.title, $none)", "[]")
                 .forEach((clauses, rows) ->
-                        assertThat(graph.rows(query.formatted(clauses), "none", null))
+                        assertThat(
+                                        graph.rows(
+                                                "query q($none: String?) { match { $d: Doc  %s } return { $d.slug } order { $d.slug } }"
+                                                        .formatted(clauses),
+                                                "none",
+                                                null))
                                 .as(clauses)
                                 .isEqualTo(rows));
     }

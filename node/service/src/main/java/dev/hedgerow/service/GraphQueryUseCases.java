@@ -125,7 +125,7 @@ public final class GraphQueryUseCases {
 
         /** Only what a caller needs to run it. */
         private SavedQuery signature() {
-            var defaults = new LinkedHashMap<>(parameters.values());
+            var defaults = new LinkedHashMap<String, @Nullable Object>(parameters.values());
             defaults.keySet().retainAll(parameters.types().keySet());
             return new SavedQuery(
                     name,

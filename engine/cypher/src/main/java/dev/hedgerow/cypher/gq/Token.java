@@ -33,6 +33,7 @@ record Token(Kind kind, String text, Position position) {
     }
 
     /** An error of a name or a type at this token. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation would be a dependency of the module
     HedgerowException error(CypherError error, String format, Object... arguments) {
         return error.at(position, format.formatted(arguments));
     }
