@@ -366,7 +366,7 @@ class SearchModelTest {
                                         List.of(
                                                 Objects.requireNonNull(row.getFirst()),
                                                 (double) score(vector, target, metric))))
-                .sorted(Comparator.comparing(row -> -(Double) row.get(1)))
+                .sorted(Comparator.comparingDouble(row -> -(Double) row.get(1)))
                 .limit(20)
                 .toList();
     }

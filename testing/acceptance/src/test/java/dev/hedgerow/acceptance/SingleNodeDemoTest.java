@@ -46,6 +46,23 @@ final class SingleNodeDemoTest {
     }
 
     @Test
+    void agentFindsItsMemoryOnItsBranchAndAfterTheMergeOnMain() {
+        PackagedCommand.Result demo =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(Map.of(), "demo", "--agent");
+
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        assertThat(demo.out())
+                .containsSubsequence(
+                        "search memory@agent/",
+                        "not to the office",
+                        "→ nothing",
+                        "merged as",
+                        "search memory@main",
+                        "not to the office");
+    }
+
+    @Test
     void demoInATerminalEndsAtTheConsoleOfARunningServer() throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         try {

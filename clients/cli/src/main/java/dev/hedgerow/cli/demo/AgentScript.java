@@ -19,14 +19,29 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The steps of {@code hedgerow demo --agent}: a scripted agent corrects a graph on its own branch,
- * and a person merges the branch.
+ * The steps of {@code hedgerow demo --agent}: a scripted agent builds a memory on its own branch,
+ * searches it, and asks a person to merge it.
  */
 final class AgentScript {
-    private static final String GRAPH = "flights";
-    private static final String BRANCH = "agent/cities";
-    private static final String NODE = "Airport";
-    private static final String KEY = "ABE";
+    private static final String GRAPH = "memory";
+    private static final String BRANCH = "agent/monday";
+    private static final String SCHEMA =
+            """
+            node Customer { name: String @key }
+            node Fact {
+                id: I64 @key
+                text: String @index(text, analyzer: english)
+            }
+            edge About: Fact -> Customer
+            """;
+    private static final String REMEMBER =
+            "UNWIND $facts AS f MERGE (c:Customer {name: f[1]}) CREATE (:Fact {id: f[0], text: f[2]})-[:About]->(c)";
+    private static final List<List<Object>> FACTS =
+            List.of(
+                    List.of(1, "Ada", "Ada wants her invoices as PDF, on the first of the month."),
+                    List.of(2, "Ada", "Her deliveries go to the workshop, not to the office."),
+                    List.of(3, "Grace", "Grace was refunded for a delivery that came late."));
+    private static final String QUESTION = "Which deliveries go to a workshop?";
     private static final int SHOWN = 160;
 
     private final DemoOutput demoOutput;
@@ -40,12 +55,21 @@ final class AgentScript {
     }
 
     void run() {
+        demoOutput.step("Create an empty graph with a full-text index", this::create);
         McpMessages agent = agent();
         demoOutput.step("The agent looks at the graph", () -> look(agent));
-        demoOutput.step("It changes a city on its own branch", () -> change(agent));
+        demoOutput.step("It writes what it has learned to its own branch", () -> remember(agent));
+        demoOutput.step(
+                "It searches its memory, which main does not have yet", () -> recall(agent));
         demoOutput.step("It may not change main, and asks for the merge", () -> ask(agent));
         demoOutput.step("A person reads the request and merges it", this::answer);
+        demoOutput.step("Now every agent finds it on main", () -> search(agent, "main", true));
         demoOutput.end();
+    }
+
+    private void create() {
+        var _ = person.graphs().create(GRAPH, SCHEMA);
+        SCHEMA.lines().forEach(demoOutput::line);
     }
 
     private McpMessages agent() {
@@ -84,39 +108,50 @@ final class AgentScript {
 
     private void look(McpMessages agent) {
         var _ = call(agent, "list_graphs", Map.of());
-        var _ = call(agent, "describe_schema", Map.of("graph", GRAPH, "types", List.of(NODE)));
-        var _ =
-                call(
-                        agent,
-                        "query",
-                        Map.of(
-                                "graph",
-                                GRAPH,
-                                "cypher",
-                                "MATCH (a:Airport {iata: $iata}) RETURN a.name, a.city",
-                                "parameters",
-                                Map.of("iata", KEY)));
+        var _ = call(agent, "describe_schema", Map.of("graph", GRAPH));
     }
 
-    private void change(McpMessages agent) {
+    private void remember(McpMessages agent) {
         var _ = call(agent, "start_branch", Map.of("graph", GRAPH, "name", BRANCH));
-        var _ = call(agent, "write", correction(BRANCH));
+        var _ = call(agent, "write", facts(BRANCH));
     }
 
-    private static Map<String, Object> correction(String branch) {
+    private static Map<String, Object> facts(String branch) {
         return Map.of(
                 "graph",
                 GRAPH,
                 "branch",
                 branch,
                 "cypher",
-                "MATCH (a:Airport {iata: 'ABE'}) SET a.city = 'Allentown-Bethlehem'",
+                REMEMBER,
+                "parameters",
+                Map.of("facts", FACTS),
                 "message",
-                "the airport serves both cities");
+                "the calls of Monday");
+    }
+
+    private void recall(McpMessages agent) {
+        search(agent, BRANCH, true);
+        search(agent, "main", false);
+    }
+
+    private void search(McpMessages agent, String branch, boolean hasFacts) {
+        demoOutput.line("search %s@%s: %s".formatted(GRAPH, branch, QUESTION));
+        JsonNode hits =
+                agent.call("search", Map.of("graph", GRAPH, "at", branch, "text", QUESTION))
+                        .path("hits");
+        hits.forEach(hit -> demoOutput.line("  → " + hit.path("passage").asString("")));
+        if (hits.isEmpty() == hasFacts) {
+            throw HedgerowException.of(
+                    Failure.INTERNAL, "The search of %s gave %s".formatted(branch, hits));
+        }
+        if (!hasFacts) {
+            demoOutput.line("  → nothing");
+        }
     }
 
     private void ask(McpMessages agent) {
-        JsonNode refused = call(agent, "write", correction("main"));
+        JsonNode refused = call(agent, "write", facts("main"));
         if (!refused.path("code").asString("").equals(Failure.FORBIDDEN.code())) {
             throw HedgerowException.of(Failure.INTERNAL, "The agent could write to main");
         }
@@ -124,7 +159,13 @@ final class AgentScript {
                 call(
                         agent,
                         "merge",
-                        Map.of("graph", GRAPH, "from", BRANCH, "message", "ABE serves two cities"));
+                        Map.of(
+                                "graph",
+                                GRAPH,
+                                "from",
+                                BRANCH,
+                                "message",
+                                "What I learned on Monday"));
     }
 
     private void answer() {
@@ -136,7 +177,11 @@ final class AgentScript {
             Table table = Table.of("CHANGE", "ROW", "PROPERTIES");
             for (History.Change change :
                     graph.previewMerge(review.from(), review.into()).changes()) {
-                table.row(change.op(), String.valueOf(change.key()), CellFormat.change(change));
+                Object row =
+                        change.edge().isEmpty()
+                                ? change.key()
+                                : change.from() + " → " + change.to();
+                table.row(change.op(), String.valueOf(row), CellFormat.change(change));
             }
             demoOutput.table(table);
             WriteResult merged =

@@ -55,7 +55,8 @@ public final class DemoCommand {
                     int count,
             @Option(
                             names = "--agent",
-                            description = "Show how an agent changes a graph, and a person merges")
+                            description =
+                                    "Show an agent that builds and searches a memory on its branch")
                     boolean agent)
             throws IOException {
         if (count != 1 && count != CLUSTER) {

@@ -60,8 +60,6 @@ final class DemoScript {
 
     /** Plays the story of an agent. */
     void runAgent() {
-        demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
-        demoOutput.step("Load airports and routes as one commit", this::load);
         new AgentScript(demoOutput, environment, node).run();
     }
 

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -228,15 +229,13 @@ public final class Indexes {
 
     /** A job builds one segment, so that indexes take turns. Then it asks for the next one. */
     private Jobs.Job submit(Entry entry, Documents documents, Jobs.Lane lane) {
-        var next = new Jobs.Lane[1];
+        var next = new AtomicReference<Optional<Jobs.Lane>>(Optional.empty());
         return jobs.submit(
                 new Jobs.Job(
                         entry.index,
                         lane,
-                        account -> next[0] = build(entry, documents, account).orElse(null),
-                        () ->
-                                Optional.ofNullable(next[0])
-                                        .ifPresent(again -> submit(entry, documents, again))));
+                        account -> next.set(build(entry, documents, account)),
+                        () -> next.get().ifPresent(again -> submit(entry, documents, again))));
     }
 
     /** Returns the lane of the work that is left for the version. */
