@@ -432,11 +432,26 @@ class McpTest {
                                         Map.of("name", "ann", "city", "Ulm", "_message", "moved"))
                                 .call());
         assertThat(moved.at("/counts/Person/updated").asInt()).isEqualTo(1);
-        assertThat(content(call(app, "query", "cypher", "RETURN 1")).path("code").asString())
-                .isEqualTo("forbidden");
-        assertThat(content(call(app, "run_query", "name", "other")).path("code").asString())
-                .isEqualTo("forbidden");
 
+earlierClientRunsOnlyTheStoredQueries(token);
+        McpSyncClient agent = client(agentToken).build();
+        assertThat(content(call(agent, "list_queries")).at("/queries/1/types/city").asString())
+                .isEqualTo("String?");
+        assertThat(
+                        content(
+                                        call(
+                                                agent,
+                                                "run_query",
+                                                "name",
+                                                "living",
+                                                "parameters",
+                                                Map.of("city", "Ulm")))
+                                .at("/rows/0/0")
+                                .asString())
+                .isEqualTo("ann");
+    }
+
+private void earlierClientRunsOnlyTheStoredQueries(String token) {
         try (var earlier = earlierClient(token)) {
             earlier.initialize();
             assertThat(earlier.listTools().tools()).hasSize(2);
@@ -454,23 +469,24 @@ class McpTest {
                                                     .build())
                                     .isError())
                     .isTrue();
+            // this client also calls tools that are not listed
+            Map.<String, Map<String, Object>>of(
+                            "query",
+                            Map.of("graph", name, "cypher", "RETURN 1"),
+                            "run_query",
+                            Map.of("graph", name, "name", "other"))
+                    .forEach((tool, arguments) ->
+                            assertThat(
+                                            earlier.callTool(
+                                                            io.modelcontextprotocol.spec.McpSchema
+                                                                    .CallToolRequest.builder(tool)
+                                                                    .arguments(arguments)
+                                                                    .build())
+                                                    .meta()
+                                                    .toString())
+                                    .contains("forbidden"));
         }
-        McpSyncClient agent = client(agentToken).build();
-        assertThat(content(call(agent, "list_queries")).at("/queries/1/types/city").asString())
-                .isEqualTo("String?");
-        assertThat(
-                        content(
-                                        call(
-                                                agent,
-                                                "run_query",
-                                                "name",
-                                                "living",
-                                                "parameters",
-                                                Map.of("city", "Ulm")))
-                                .at("/rows/0/0")
-                                .asString())
-                .isEqualTo("ann");
-    }
+}
 
     @Test
     void clientsOfEarlierRevisionsGetTheSameTools() {

@@ -114,19 +114,12 @@ public record CallProcedure(
                 for (CompiledExpression argument : arguments) {
                     values.add(argument.evaluator().value(execution, in, row));
                 }
-                try {
-                    rows =
-                            Call.rows(
-                                    procedure,
-                                    values,
-                                    execution,
-                                    memory,
-                                    text -> execution.remark(CallProcedure.this, text));
-                } catch (HedgerowException e) {
-                    throw CypherError.placed(e, position);
-                }
-                return true;
+                rows = call(values, execution, memory);
+return true;
             }
         };
     }
+
+private Iterator<List<@Nullable Object>> call(List<@Nullable Object> values, Execution execution, Reservation memory) {
+try { return Call.rows(procedure, values, execution, memory, text -> execution.remark(this, text)); } catch (HedgerowException e) { throw CypherError.placed(e, position); } }
 }
