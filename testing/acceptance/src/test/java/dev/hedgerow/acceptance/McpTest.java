@@ -433,7 +433,7 @@ class McpTest {
                                 .call());
         assertThat(moved.at("/counts/Person/updated").asInt()).isEqualTo(1);
 
-earlierClientRunsOnlyTheStoredQueries(token);
+        earlierClientRunsOnlyTheStoredQueries(token);
         McpSyncClient agent = client(agentToken).build();
         assertThat(content(call(agent, "list_queries")).at("/queries/1/types/city").asString())
                 .isEqualTo("String?");
@@ -451,7 +451,7 @@ earlierClientRunsOnlyTheStoredQueries(token);
                 .isEqualTo("ann");
     }
 
-private void earlierClientRunsOnlyTheStoredQueries(String token) {
+    private void earlierClientRunsOnlyTheStoredQueries(String token) {
         try (var earlier = earlierClient(token)) {
             earlier.initialize();
             assertThat(earlier.listTools().tools()).hasSize(2);
@@ -486,7 +486,7 @@ private void earlierClientRunsOnlyTheStoredQueries(String token) {
                                                     .toString())
                                     .contains("forbidden"));
         }
-}
+    }
 
     @Test
     void clientsOfEarlierRevisionsGetTheSameTools() {

@@ -115,11 +115,18 @@ public record CallProcedure(
                     values.add(argument.evaluator().value(execution, in, row));
                 }
                 rows = call(values, execution, memory);
-return true;
+                return true;
             }
         };
     }
 
-private Iterator<List<@Nullable Object>> call(List<@Nullable Object> values, Execution execution, Reservation memory) {
-try { return Call.rows(procedure, values, execution, memory, text -> execution.remark(this, text)); } catch (HedgerowException e) { throw CypherError.placed(e, position); } }
+    private Iterator<List<@Nullable Object>> call(
+            List<@Nullable Object> values, Execution execution, Reservation memory) {
+        try {
+            return Call.rows(
+                    procedure, values, execution, memory, text -> execution.remark(this, text));
+        } catch (HedgerowException e) {
+            throw CypherError.placed(e, position);
+        }
+    }
 }
