@@ -37,6 +37,11 @@ public interface ResourceAccount {
      */
     default void checkpoint() {}
 
+    /** The token that the work counts against; empty if there is none. */
+    default String owner() {
+        return "";
+    }
+
     /** Gives up the CPU for something that waits, or that cannot call {@link #checkpoint}. */
     default <T extends @Nullable Object> T offCpu(Supplier<T> work) {
         return work.get();

@@ -130,6 +130,8 @@ class SearchTest {
                     CALL db.index.vector.queryNodes('titles', 1, [1, 1]) => no such vector schema index
                     CALL db.index.vector.queryNodes('links', 1, [1, 1]) => has no nodes
                     CALL db.index.fulltext.queryNodes('titles', 'kite AND (') => The search text 'kite AND (' is invalid
+                    CALL db.index.fulltext.queryNodes('titles', '(kite^99999999999999999999999999999999999)^99999999999999') => boosts are too large
+                    CALL db.index.vector.queryNodes('near', 1, 'kite') => hedgerow.embed
                     CALL db.index.fulltext.queryNodes('titles', '/[a/') => is invalid
                     CALL db.index.fulltext.queryNodes('titles', '/(a{1000}){1000000}/') => longer than 500
                     CALL db.index.fulltext.queryNodes('titles', '/[ab]*a[ab]{40}/') => too complex

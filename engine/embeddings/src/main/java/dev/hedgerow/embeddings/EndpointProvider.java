@@ -15,8 +15,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +32,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class EndpointProvider implements Provider {
     private static final int TIMEOUT_MILLIS = 120_000;
+
+    /** For searches. Those for stored texts are bounded by the workers of operations. */
     private static final int REQUESTS_MAX = 32;
+
+    private static final int OWNER_REQUESTS_MAX = 12;
     private static final int QUOTE_MAX = 300;
 
     /** Of the response for each text: 8,192 numbers, one in each indented line. */
@@ -44,6 +50,7 @@ final class EndpointProvider implements Provider {
                     .connectTimeout(Duration.ofSeconds(10))
                     .build();
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+    private final Map<String, Integer> byOwner = new ConcurrentHashMap<>();
 
     EndpointProvider(ModelSettings settings, Clock clock) {
         this.settings = settings;
@@ -52,22 +59,48 @@ final class EndpointProvider implements Provider {
 
     @Override
     public List<float[]> embed(List<String> texts, Model.Purpose purpose, ResourceAccount account) {
-        if (!requests.tryAcquire()) {
-            throw new ProviderFailure(
-                    Failure.OVERLOADED,
-                    "%d requests to its endpoint are running. Try again.".formatted(REQUESTS_MAX));
+        if (purpose == Model.Purpose.STORED_TEXT) {
+            return ask(texts, purpose, account);
         }
+        boolean isAdmitted =
+                byOwner.merge(account.owner(), 1, Integer::sum) <= OWNER_REQUESTS_MAX
+                        && requests.tryAcquire();
         try {
-            Optional<String> key = settings.option("key-file").map(EndpointProvider::key);
-            HttpResponse<byte[]> response =
-                    send(request(texts, purpose, key), texts.size(), account);
-            if (response.statusCode() != 200) {
-                throw rejection(response, key);
+            if (!isAdmitted) {
+                throw new ProviderFailure(
+                        Failure.OVERLOADED,
+                        "%d requests to its endpoint are running, or %d of this token. Try again."
+                                .formatted(REQUESTS_MAX, OWNER_REQUESTS_MAX));
             }
-            return vectors(json(response).path("data"), texts.size());
+            return ask(texts, purpose, account);
         } finally {
-            requests.release();
+            byOwner.computeIfPresent(account.owner(), (_, count) -> count == 1 ? null : count - 1);
+            requests.release(isAdmitted ? 1 : 0);
         }
+    }
+
+    /**
+     * Some servers answer a text that they cannot take with the status 500. To try it again and
+     * again would hold up all other texts, so a harmless one tells that from a server which is
+     * broken.
+     */
+    private List<float[]> ask(List<String> texts, Model.Purpose purpose, ResourceAccount account) {
+        Optional<String> key = settings.option("key-file").map(EndpointProvider::key);
+        HttpRequest request = request(texts, purpose, key);
+        HttpResponse<byte[]> response = send(request, texts.size(), account);
+        if (response.statusCode() == 500
+                && send(request(List.of("text"), purpose, key), 1, account).statusCode() == 200) {
+            response = send(request, texts.size(), account);
+            if (response.statusCode() == 500) {
+                throw new ProviderFailure(
+                        Failure.INVALID_REQUEST,
+                        "its endpoint answers this text with the status 500, and others not");
+            }
+        }
+        if (response.statusCode() != 200) {
+            throw rejection(response, key);
+        }
+        return vectors(json(response).path("data"), texts.size());
     }
 
     /** Read for each request, so that the operator can rotate it. */

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -105,6 +107,52 @@ final class EndpointProviderTest {
         assertThat(failure.failure()).isEqualTo(code);
         assertThat(failure.getMessage()).contains("'m'", reason).doesNotContain("sk-a");
         assertThat(models.failures()).isOne();
+    }
+
+    @Test
+    void oneTokenCannotTakeAllRequests() throws Exception {
+        var arrived = new Semaphore(0);
+        var released = new CompletableFuture<Boolean>();
+        server.answer(request -> {
+            if (request.texts().contains("slow")) {
+                arrived.release();
+                released.join();
+            }
+            return EmbeddingServer.vectors(request);
+        });
+        Model model = model(server.model("m"));
+        ResourceAccount greedy =
+                new ResourceAccount() {
+                    @Override
+                    public void reserve(long bytes) {}
+
+                    @Override
+                    public void release(long bytes) {}
+
+                    @Override
+                    public String owner() {
+                        return "greedy";
+                    }
+                };
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 12; i++) {
+                threads.execute(() -> model.embed(List.of("slow"), Model.Purpose.QUERY, greedy));
+            }
+            try {
+                arrived.acquire(12);
+
+                assertThat(
+                                catchThrowableOfType(
+                                        HedgerowException.class,
+                                        () ->
+                                                model.embed(
+                                                        List.of("a"), Model.Purpose.QUERY, greedy)))
+                        .hasMessageContaining("of this token");
+                assertThat(failure(model)).isNull();
+            } finally {
+                released.complete(true);
+            }
+        }
     }
 
     @Test

@@ -63,7 +63,11 @@ public sealed interface Constraint {
     default String kind() {
         return switch (this) {
             case Unique _ -> "@unique";
-            case Index _ -> "@index";
+            case Index index ->
+                    (index.isFullText() ? "full-text @index" : "@index")
+                            + (index.options().containsKey(Index.NAME)
+                                    ? " '" + index.options().get(Index.NAME) + "'"
+                                    : "");
             case OnLabel own -> own.rule().kind().toString();
             case Range range -> "@range " + range.bounds();
             case Check check -> "@check \"" + check.pattern() + "\"";

@@ -123,11 +123,12 @@ final class BlockParser {
             return isEdge(second) && third.is("|");
         }
         if (edge.kind() == Kind.TYPE && at == 1) {
+            String small =
+                    edge.text().substring(0, 1).toLowerCase(Locale.ROOT) + edge.text().substring(1);
             throw edge.error(
                     CypherError.UNEXPECTED_SYNTAX,
                     "In a pattern, an edge begins with a small letter: write '%s'.",
-                    edge.text().substring(0, 1).toLowerCase(Locale.ROOT)
-                            + edge.text().substring(1));
+                    ValueParser.RESERVED.contains(small) ? '"' + small + '"' : small);
         }
         boolean hasBounds = second.is("{") && third.kind() == Kind.INTEGER && !edge.is("count");
         return (isEdge(edge) || edge.is("*"))

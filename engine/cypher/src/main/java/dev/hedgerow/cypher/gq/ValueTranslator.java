@@ -456,7 +456,12 @@ final class ValueTranslator {
                         Ast.call("count", position, argument.expression()),
                         Ast.literal(0L),
                         position);
-        Expression real = Ast.call("tofloat", position, result);
+        // a sum of integers could overflow
+        Expression real =
+                Ast.call(
+                        name.text(),
+                        position,
+                        Ast.call("tofloat", position, argument.expression()));
         return new Term(
                 name.is("sum") ? Ast.when(isEmpty, Ast.NULL, real) : real, Type.FLOAT.orNull(true));
     }

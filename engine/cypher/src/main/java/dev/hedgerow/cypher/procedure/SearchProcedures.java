@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
 import dev.hedgerow.search.Hit;
 import dev.hedgerow.search.IndexOptions;
@@ -11,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,10 @@ public final class SearchProcedures {
 
     private static final String CLAUSE =
             "(index: ANY, query: ANY, isOfNodes: BOOLEAN, skip: ANY, limit: ANY, among: ANY, analyzer: ANY) YIELD entity: ANY, score: FLOAT";
+    private static final String OF_VECTORS =
+            VECTOR_CLAUSE + "|hedgerow.search.vector|db.index.vector.query.*";
+    private static final String OF_TEXTS =
+            TEXT_CLAUSE + "|hedgerow.search.(text|highlight)|db.index.fulltext.query.*";
     private static final long NEAREST_LIMIT = 10;
     private static final int EDITS_MAX = 2;
     private static final int HIT_BYTES = 32;
@@ -144,11 +150,22 @@ public final class SearchProcedures {
                         VECTOR_CLAUSE + CLAUSE, "", call -> clause(call, Kind.VECTOR_INDEX)));
     }
 
+    /**
+     * Why a call with this first argument must fail; empty if it can succeed, or searches nothing.
+     */
+    public static Optional<String> missingIndex(
+            String procedure, String index, List<SchemaRule> rules) {
+        Kind kind = procedure.matches(OF_VECTORS) ? Kind.VECTOR_INDEX : Kind.FULLTEXT_INDEX;
+        return (kind == Kind.VECTOR_INDEX || procedure.matches(OF_TEXTS))
+                        && rules.stream()
+                                .noneMatch(rule -> rule.kind() == kind && rule.name().equals(index))
+                ? Optional.of(SearchTarget.missing(kind, index))
+                : Optional.empty();
+    }
+
     /** What a plan says after the name of a procedure. */
     public static String accuracy(Procedure procedure) {
-        return procedure
-                        .name()
-                        .matches("search vector|hedgerow.search.vector|db.index.vector.query.*")
+        return procedure.name().matches(OF_VECTORS)
                 ? String.format(
                         Locale.ROOT, ", approximate above %,d candidates", Searcher.EXACT_MAX)
                 : "";

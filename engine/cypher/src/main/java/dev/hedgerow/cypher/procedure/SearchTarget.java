@@ -68,12 +68,13 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
                 return of(call, rule);
             }
         }
-        // applications look for the first words, which are those of Neo4j
-        throw call.failure(
-                "There is no such %s schema index: %s. SHOW INDEXES lists them."
-                        .formatted(
-                                kind == Kind.VECTOR_INDEX ? "vector" : "fulltext",
-                                ValueFormat.described(name)));
+        throw call.failure(missing(kind, name));
+    }
+
+    /** Applications look for the first words, which are those of Neo4j. */
+    static String missing(Kind kind, String name) {
+        return "There is no such %s schema index: '%.300s'. SHOW INDEXES lists them."
+                .formatted(kind == Kind.VECTOR_INDEX ? "vector" : "fulltext", name);
     }
 
     /** The first argument is a name, or a map with labels and properties. */
@@ -238,7 +239,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         float[] vector = size > DIMENSIONS_MAX ? null : VectorValue.coordinates(value);
         if (vector == null) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "A vector search needs a vector or a list of numbers, not %s."
+                    "A vector search needs a vector or a list of numbers, not %s. The procedure hedgerow.embed gives the vector of a text."
                             .formatted(ValueFormat.described(value)));
         }
         var content = (IndexDefinition.Vectors) index.content();

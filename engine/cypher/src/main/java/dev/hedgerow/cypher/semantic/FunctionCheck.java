@@ -40,14 +40,24 @@ final class FunctionCheck {
 
     private static final Map<String, String> EQUIVALENTS =
             Map.of(
-                    "exists", "IS NOT NULL",
-                    "rels", "relationships",
-                    "count_star", "count(*)",
-                    "list_contains", "IN",
-                    "to_string", "toString",
-                    "to_float", "toFloat",
-                    "to_int64", "toInteger",
-                    "date_part", "a component, like x.year");
+                    "exists",
+                    "IS NOT NULL",
+                    "rels",
+                    "relationships",
+                    "hedgerow.embed",
+                    "CALL hedgerow.embed(text) YIELD vector",
+                    "count_star",
+                    "count(*)",
+                    "list_contains",
+                    "IN",
+                    "to_string",
+                    "toString",
+                    "to_float",
+                    "toFloat",
+                    "to_int64",
+                    "toInteger",
+                    "date_part",
+                    "a component, like x.year");
 
     private final ExpressionAnalyzer expressions;
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Variable;
@@ -8,6 +9,7 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedure.Field;
 import dev.hedgerow.cypher.procedure.Procedures;
+import dev.hedgerow.cypher.procedure.SearchProcedures;
 import java.util.List;
 import java.util.Set;
 
@@ -15,10 +17,13 @@ import java.util.Set;
 final class ProcedureCheck {
     private static final Set<String> NUMBERS = Set.of("INTEGER", "FLOAT", "NUMBER");
 
+    private final GraphVocabulary vocabulary;
     private final Procedures procedures;
     private final ExpressionAnalyzer expressions;
 
-    ProcedureCheck(Procedures procedures, ExpressionAnalyzer expressions) {
+    ProcedureCheck(
+            Procedures procedures, ExpressionAnalyzer expressions, GraphVocabulary vocabulary) {
+        this.vocabulary = vocabulary;
         this.procedures = procedures;
         this.expressions = expressions;
     }
@@ -40,6 +45,7 @@ final class ProcedureCheck {
                                         "The procedure '%s' does not exist."
                                                 .formatted(call.name())));
         arguments(call, procedure, variables, alone);
+        checkIndex(call);
         if (call.yieldsAll() && !alone) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     position,
@@ -58,7 +64,8 @@ final class ProcedureCheck {
             if (!outputs.contains(each.column())) {
                 throw CypherError.UNDEFINED_VARIABLE.at(
                         each.variable().position(),
-                        "The procedure has no column '%s'.".formatted(each.column()));
+                        "The procedure has no column '%s'. It has %s."
+                                .formatted(each.column(), outputs));
             }
             Variable variable = each.variable();
             if (variable.name().startsWith(" ")) {
@@ -69,6 +76,23 @@ final class ProcedureCheck {
         }
         expressions.checkCondition(call.where(), variables);
         return call.yields().stream().map(each -> each.variable().name()).toList();
+    }
+
+    /**
+     * As for other names, only a schema with types makes an unknown index an error before the query
+     * runs.
+     */
+    private void checkIndex(Clause.CallProcedure call) {
+        List<Expression> arguments = call.arguments();
+        if (vocabulary.isClosed()
+                && arguments != null
+                && !arguments.isEmpty()
+                && arguments.getFirst() instanceof Expression.Literal(String index)) {
+            SearchProcedures.missingIndex(call.name(), index, vocabulary.rules())
+                    .ifPresent(problem -> {
+                        throw CypherError.PROCEDURE_CALL_FAILED.at(call.position(), problem);
+                    });
+        }
     }
 
     boolean isUpdate(Clause.CallProcedure call) {

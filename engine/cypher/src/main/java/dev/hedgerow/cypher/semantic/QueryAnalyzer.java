@@ -42,7 +42,7 @@ public final class QueryAnalyzer {
         this.expressions = new ExpressionAnalyzer(this, names, budget);
         this.patterns = new PatternAnalyzer(expressions, names);
         this.projections = new ProjectionAnalyzer(expressions);
-        this.procedures = new ProcedureCheck(procedures, expressions);
+        this.procedures = new ProcedureCheck(procedures, expressions, vocabulary);
     }
 
     /**

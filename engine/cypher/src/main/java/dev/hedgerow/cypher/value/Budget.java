@@ -89,6 +89,11 @@ public final class Budget {
             }
 
             @Override
+            public String owner() {
+                return account.owner();
+            }
+
+            @Override
             public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
                 return account.offCpu(work);
             }

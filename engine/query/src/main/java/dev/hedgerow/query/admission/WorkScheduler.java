@@ -152,6 +152,11 @@ public final class WorkScheduler {
         }
 
         @Override
+        public String owner() {
+            return owner;
+        }
+
+        @Override
         public void close() {
             leave();
             if (taken > 0) {

@@ -48,6 +48,9 @@ public final class EmbeddingQueue {
     /** After an operation has failed for good, writes start no other one for so long. */
     private static final Duration QUIET = Duration.ofMinutes(1);
 
+    /** The same after a rejected text, which says nothing about the next one. */
+    private static final Duration QUIET_AFTER_REJECTION = Duration.ofSeconds(2);
+
     private final EmbedOperation.Context context;
     private final EmbedOperation operation;
     private final Operations operations;
@@ -141,7 +144,13 @@ public final class EmbeddingQueue {
             case Status.Waiting _, Status.Ready _ -> true;
             // it can have read an older commit
             case Status.Running _ -> false;
-            case Status.Failed failed when failed.at().isAfter(quietSince) -> false;
+            case Status.Failed failed
+                    when failed.at()
+                            .isAfter(
+                                    failed.fault().code() == Failure.INVALID_REQUEST
+                                            ? clock.instant().minus(QUIET_AFTER_REJECTION)
+                                            : quietSince) ->
+                    false;
             case Status.Cancelled cancelled when cancelled.at().isAfter(quietSince) -> true;
             case null, default -> {
                 if (!context.computable(context.version(graph, at)).isEmpty()) {

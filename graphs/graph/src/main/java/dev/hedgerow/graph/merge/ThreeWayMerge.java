@@ -21,6 +21,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Property.MergePolicy;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
@@ -148,27 +149,41 @@ final class ThreeWayMerge {
     private Map<Integer, Object> properties(
             RowVersions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
         var merged = new LinkedHashMap<Integer, Object>(ours);
-        for (Property property : rowMapper.of(row.ref()).type().properties()) {
+        EntityType own = rowMapper.of(row.ref()).type();
+        for (Property property : own.properties()) {
             int number = property.number();
             var values =
                     new Versions(
                             row.base() == null ? null : row.base().get(number),
                             ours.get(number),
                             theirs.get(number));
+            Supplier<@Nullable Object> conflict =
+                    () -> {
+                        MergePolicy policy =
+                                target.find(row.ref().type())
+                                        .flatMap(type -> type.shape().find(number))
+                                        .map(Property::merge)
+                                        .orElse(MergePolicy.MANUAL);
+                        return settle(
+                                row,
+                                new Part(property.name(), property, policy, List.of()),
+                                values);
+                    };
+            // the text of one stored query with the parameters of another is one that nobody wrote
+            boolean isInseparable =
+                    own.name().equals(Schema.QUERIES)
+                            && !Objects.equals(values.ours(), values.theirs());
             merged.compute(
-                    number,
-                    (_, _) ->
-                            values.merged(() -> {
-                                MergePolicy policy =
-                                        target.find(row.ref().type())
-                                                .flatMap(type -> type.shape().find(number))
-                                                .map(Property::merge)
-                                                .orElse(MergePolicy.MANUAL);
-                                return settle(
-                                        row,
-                                        new Part(property.name(), property, policy, List.of()),
-                                        values);
-                            }));
+                    number, (_, _) -> isInseparable ? conflict.get() : values.merged(conflict));
+        }
+        for (RowDefinition.ComputedVector each : own.shape().computedVectors()) {
+            int vector = each.vector().number();
+            if (Stream.of(ours, theirs)
+                    .noneMatch(side ->
+                            Objects.equals(side.get(vector), merged.get(vector))
+                                    && !each.isOutdated(side, merged))) {
+                merged.remove(vector);
+            }
         }
         return merged;
     }

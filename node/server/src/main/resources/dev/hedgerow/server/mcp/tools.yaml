@@ -44,7 +44,7 @@ tools:
       Describes the node and edge types of a graph with their properties. Call it before you write Cypher. A large schema
       is cut: `omitted` names the types that are left out, and `types` asks for them. An edge type is listed for each pair
       of node types that it connects: Cypher uses its `relationshipType`, rows use its `name`. An `open` graph takes any
-      labels and properties: its types are those in use, and `rules` has its constraints.
+      labels and properties: its types are those in use, and `rules` has its constraints. `as_text` also shows the search indexes.
     effect: read
     input:
       graph: {is: graph}

@@ -207,6 +207,35 @@ final class EmbeddingsTest {
     }
 
     @Test
+    @Timeout(45)
+    void textThatCrashesTheProviderHoldsUpNeitherOtherBranchesNorLaterRows() {
+        provider.answer(request ->
+                request.texts().contains("poison")
+                        ? new EmbeddingServer.Answer(500, "")
+                        : EmbeddingServer.vectors(request));
+        ok(server.post(G + "/branches", Map.of("name", "poisoned")));
+        query("poisoned", "CREATE (:Note {id: '1', body: 'poison'})");
+        assertThat(awaited("poisoned").body()).contains("Note.body", "500");
+
+        query("main", "CREATE (:Note {id: '2', body: 'a'})");
+        assertVectors("main", "a");
+        query("poisoned", "CREATE (:Note {id: '3', body: 'later'})");
+        until(() -> provider.texts().contains("later"));
+    }
+
+    @Test
+    void mergeDropsAGivenVectorWhoseTextTheOtherSideHasChanged() {
+        query("main", "CREATE (:Note {id: '1', body: 'a'})");
+        ok(server.post(G + "/branches", Map.of("name", "given")));
+        query("given", "MATCH (n:Note) SET n.v = [9, 9, 9, 9, 9, 9]");
+        query("main", "MATCH (n:Note) SET n.body = 'e'");
+
+        ok(server.post(G + "/merge", Map.of("from", "given", "into", "main")));
+
+        assertVectors("main", "e");
+    }
+
+    @Test
     void wrongDimensionAndUnknownModelAreErrorsThatASchemaChangeEnds() {
         apply(SCHEMA.replace("v: Vector(6)", "w: Vector(3)? @embed(\"body\")  v: Vector(6)"));
         query("main", "CREATE (:Note {id: '1', body: 'a'})");

@@ -215,6 +215,10 @@ final class SearchTest {
                 .contains("'model' is for vector indexes without @embed");
         assertThat(search("open", "text", "a", "model", "x").body())
                 .contains("no embedding model 'x'");
+        assertThat(search("open", "vector", List.of(0, 0, 0, 0, 0, 0)).body())
+                .contains("invalid_request", "\"The coordinates");
+        assertThat(search("typed", "text", "a", "types", List.of("Memo"), "textWeight", 0).body())
+                .contains("weight of 0");
         assertThat(search("typed", "text", "a", "limit", 201).body())
                 .contains("'limit' is 1 to 200");
         assertThat(search("typed", "text", "a", "textWeight", -1).body())

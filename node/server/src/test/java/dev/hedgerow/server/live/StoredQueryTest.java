@@ -470,6 +470,47 @@ class StoredQueryTest {
     }
 
     @Test
+    void mergeDoesNotCombineTheTextOfOneSideWithTheParametersOfTheOther() {
+        saved("one", Map.of("cypher", "RETURN $a", "parameters", Map.of("a", 1)));
+        ok(server.post(graph + "/branches", Map.of("name", "side")));
+        saved(
+                "one",
+                Map.of(
+                        "cypher",
+                        "RETURN $a",
+                        "parameters",
+                        Map.of("a", 1),
+                        "types",
+                        Map.of("a", "I32")));
+        saved("one?branch=side", Map.of("cypher", "RETURN $a + 1", "parameters", Map.of("a", 1)));
+
+        assertThat(server.post(graph + "/merge", Map.of("from", "side", "into", "main")).body())
+                .contains("both branches changed text", "both branches changed types");
+    }
+
+    @Test
+    void schemaPlanNamesASearchWhoseIndexGoes() {
+        String schema = "node Doc { text: String @index(text, name: \"%s\") }";
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        Map.of("name", name + "-docs", "schema", schema.formatted("words"))));
+        graph += "-docs";
+        String search = "CALL hedgerow.search.text('%s', 'a') YIELD entity RETURN entity";
+        saved("find", Map.of("cypher", search.formatted("words")));
+
+        assertThat(save("typo", Map.of("cypher", search.formatted("wrods"))).body())
+                .contains("no such fulltext schema index");
+        assertThat(
+                        ok(server.post(
+                                        graph + "/schema/plan",
+                                        Map.of("schema", schema.formatted("other"))))
+                                .get("brokenQueries")
+                                .toString())
+                .contains("find", "words");
+    }
+
+    @Test
     void fileIsStoredAsAWholeOrNotAtAll() {
         String file =
                 """

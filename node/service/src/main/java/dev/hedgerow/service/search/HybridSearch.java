@@ -6,6 +6,8 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
@@ -110,7 +112,19 @@ public final class HybridSearch {
                         parameters(plan, request),
                         Optional.empty(),
                         QueryRequest.Limits.INTERACTIVE.withTimeout(request.timeout()));
-        QueryAnswer answer = queries.run(graph, at, query.chargedTo(owner));
+        QueryAnswer answer;
+        try {
+            answer = queries.run(graph, at, query.chargedTo(owner));
+        } catch (HedgerowException e) {
+            // the caller has written no Cypher, so a position in it would mean nothing
+            throw e.failure() != Failure.CYPHER_INVALID
+                    ? e
+                    : HedgerowException.causedBy(
+                            e,
+                            Failure.INVALID_REQUEST,
+                            String.valueOf(e.getMessage())
+                                    .replaceFirst("^\\d+:\\d+: (hedgerow\\S+: )?", ""));
+        }
         var warnings = new ArrayList<>(plan.warnings());
         if (answer.truncated()) {
             warnings.add("Further hits were left out, because the result is too large.");

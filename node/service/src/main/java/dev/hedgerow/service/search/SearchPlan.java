@@ -204,9 +204,11 @@ final class SearchPlan {
                     "There is no index to search.%s %s"
                             .formatted(
                                     reasons,
-                                    schema.isOpen()
-                                            ? "CREATE FULLTEXT INDEX declares one."
-                                            : "Add @index(text) to a string property of the schema."));
+                                    request.weights().text() == 0
+                                            ? "With a text weight of 0, it needs a vector index."
+                                            : schema.isOpen()
+                                                    ? "CREATE FULLTEXT INDEX declares one."
+                                                    : "Add @index(text) to a string property of the schema."));
         }
     }
 

@@ -205,7 +205,7 @@ final class Jobs {
     private static HedgerowException unfinished(Job job) {
         return HedgerowException.of(
                 Failure.DEADLINE_EXCEEDED,
-                "The search index on %s is still being built. That goes on: try again, or allow more time."
+                "The search index on %s is still being built. That goes on: try again later. CALL db.awaitIndexes() waits for it, with a long timeout."
                         .formatted(job.index.key().definition().title()));
     }
 

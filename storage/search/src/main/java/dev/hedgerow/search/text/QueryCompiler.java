@@ -81,9 +81,16 @@ final class QueryCompiler implements AutoCloseable {
                 | FuzzyTermsEnum.FuzzyTermsException
                 | StackOverflowError _) {
             throw new TextQuery.Invalid("it is too complex");
+        } catch (IllegalArgumentException e) {
+            // Lucene multiplies nested boosts when it rewrites the query
+            throw query.text().contains("^") ? excessiveBoost() : e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static TextQuery.Invalid excessiveBoost() {
+        return new TextQuery.Invalid("its boosts are too large");
     }
 
     /** What is done with a query. */

@@ -106,6 +106,9 @@ public record TextRanker(List<Mask> segments, ResourceAccount account) {
             }
             Scorable current = Objects.requireNonNull(scorer);
             float score = current.score();
+            if (!Float.isFinite(score)) {
+                throw QueryCompiler.excessiveBoost();
+            }
             if (score >= top.threshold()) {
                 long entity = Objects.requireNonNull(mask).entity(document);
                 if (among == null || among.contains(entity)) {
