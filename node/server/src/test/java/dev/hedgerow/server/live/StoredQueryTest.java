@@ -482,7 +482,7 @@ class StoredQueryTest {
                         Map.of("a", 1),
                         "types",
                         Map.of("a", "I32")));
-        saved("one?branch=side", Map.of("cypher", "RETURN $a + 1", "parameters", Map.of("a", 1)));
+        saved("one?on=side", Map.of("cypher", "RETURN $a + 1", "parameters", Map.of("a", 1)));
 
         assertThat(server.post(graph + "/merge", Map.of("from", "side", "into", "main")).body())
                 .contains("both branches changed text", "both branches changed types");
