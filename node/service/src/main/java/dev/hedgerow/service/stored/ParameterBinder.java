@@ -31,9 +31,10 @@ public final class ParameterBinder {
 
     private ParameterBinder(Parameters declared) {
         this.declared = declared;
-        var constants = new LinkedHashMap<>(declared.values());
+        var constants = new LinkedHashMap<String, @Nullable Object>(declared.values());
         constants.keySet().removeAll(declared.types().keySet());
-        this.bound = new LinkedHashMap<>(QueryParameters.of(constants, true));
+        this.bound =
+                new LinkedHashMap<String, @Nullable Object>(QueryParameters.of(constants, true));
     }
 
     /**
