@@ -3,10 +3,14 @@ package dev.hedgerow.cypher.parser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.neo4j.RecordedAnswers;
+import dev.hedgerow.kernel.Environment;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,9 +38,6 @@ final class GrammarCoverageTest {
                     Map.entry("localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1"),
                     Map.entry("useClause", "USE other RETURN 1"),
                     Map.entry(
-                            "searchClause",
-                            "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] LIMIT 1) RETURN n"),
-                    Map.entry(
                             "subqueryInTransactionsDisjointByParameters",
                             "CALL () { CREATE () } IN CONCURRENT TRANSACTIONS DISJOINT BY AUTO"),
                     Map.entry("terminateCommand", "TERMINATE TRANSACTION 'a'"),
@@ -48,6 +49,15 @@ final class GrammarCoverageTest {
                     Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"),
                     Map.entry("obfuscatedLiteral", "RETURN ******"),
                     Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
+
+    /**
+     * All parts of {@code SEARCH}. They have no recorded answers, because the graph of these tests
+     * has no indexes: {@code SearchTest} of {@code columns} checks what each part does.
+     */
+    private static final List<String> SEARCHES =
+            List.of(
+                    "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] WHERE n.x = 1 LIMIT 1) SCORE AS s RETURN n",
+                    "MATCH (n) SEARCH n IN (FULLTEXT INDEX $name FOR 'a' WITH ANALYZER 'cjk' SKIP 1 LIMIT 1) RETURN n");
 
     /** Its content does not matter either: every hint is answered with a warning. */
     private static final String HINT = "hint";
@@ -66,11 +76,26 @@ final class GrammarCoverageTest {
     }
 
     @Test
+    void searchLooksForItsIndex() {
+        for (String query : SEARCHES) {
+            var graph = new MemoryGraph();
+            assertThatThrownBy(() ->
+                            TestEngine.run(
+                                    new Cypher(Environment.system()).prepare(query, graph),
+                                    graph,
+                                    Map.of("name", "i")))
+                    .as(query)
+                    .hasMessageContaining("schema index: 'i'");
+        }
+    }
+
+    @Test
     void everyOtherPartOccursInAComparedQuery() {
         var missing = new TreeSet<String>();
         addParts(Cypher25Parser.RULE_queryWithLocalDefinitions, new HashSet<>(), missing);
         assertThat(missing).hasSizeGreaterThan(400).contains("pathMode: ACYCLIC");
-        Stream.concat(RecordedAnswers.ofNeo4j().keySet().stream(), REJECTED.values().stream())
+        Stream.of(RecordedAnswers.ofNeo4j().keySet(), REJECTED.values(), SEARCHES)
+                .flatMap(Collection::stream)
                 .forEach(query -> missing.removeAll(parts(query)));
         assertThat(missing).isEmpty();
     }
