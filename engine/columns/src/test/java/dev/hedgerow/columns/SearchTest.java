@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.cypher.neo4j.RecordedAnswers;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -15,6 +16,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
@@ -149,6 +151,28 @@ class SearchTest {
         assertThatThrownBy(() -> open.run("main", query))
                 .isInstanceOf(HedgerowException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void searchClauseHasTheAnswersOfNeo4j() {
+        List<String> setup = RecordedAnswers.searchSetup();
+        open.run("main", setup.getFirst());
+        var index =
+                (SchemaRule.Command.Create)
+                        new Cypher(environment)
+                                .prepare(setup.getLast(), open.version("main").data())
+                                .command(Map.of())
+                                .orElseThrow();
+        open.migrateTo(
+                "main", Schemas.print(Schemas.open(List.of(SchemaRules.labelRule(index.rule())))));
+
+        assertThat(RecordedAnswers.ofSearches())
+                .isNotEmpty()
+                .allSatisfy((query, row) ->
+                        assertThat(open.run("main", query))
+                                .as(query)
+                                .singleElement()
+                                .hasToString(row));
     }
 
     @Test

@@ -16,6 +16,16 @@ public final class RecordedAnswers {
         return read("answers.txt");
     }
 
+    /** The rows of Neo4j after the {@link #searchSetup}, by query. They need real indexes. */
+    public static Map<String, String> ofSearches() {
+        return read("search.txt");
+    }
+
+    /** A statement that creates nodes, and a command that creates their index. */
+    public static List<String> searchSetup() {
+        return text("search.cypher").lines().toList();
+    }
+
     /** The answers of Neo4j 5.26 with APOC Core on {@link #graph()}, by query. */
     static Map<String, String> ofApoc() {
         return read("apoc.txt");

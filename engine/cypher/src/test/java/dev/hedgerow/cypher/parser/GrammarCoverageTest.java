@@ -3,14 +3,11 @@ package dev.hedgerow.cypher.parser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.neo4j.RecordedAnswers;
-import dev.hedgerow.kernel.Environment;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,15 +47,6 @@ final class GrammarCoverageTest {
                     Map.entry("obfuscatedLiteral", "RETURN ******"),
                     Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
 
-    /**
-     * All parts of {@code SEARCH}. They have no recorded answers, because the graph of these tests
-     * has no indexes: {@code SearchTest} of {@code columns} checks what each part does.
-     */
-    private static final List<String> SEARCHES =
-            List.of(
-                    "MATCH (n) SEARCH n IN (VECTOR INDEX i FOR [1] WHERE n.x = 1 LIMIT 1) SCORE AS s RETURN n",
-                    "MATCH (n) SEARCH n IN (FULLTEXT INDEX $name FOR 'a' WITH ANALYZER 'cjk' SKIP 1 LIMIT 1) RETURN n");
-
     /** Its content does not matter either: every hint is answered with a warning. */
     private static final String HINT = "hint";
 
@@ -76,25 +64,14 @@ final class GrammarCoverageTest {
     }
 
     @Test
-    void searchLooksForItsIndex() {
-        for (String query : SEARCHES) {
-            var graph = new MemoryGraph();
-            assertThatThrownBy(() ->
-                            TestEngine.run(
-                                    new Cypher(Environment.system()).prepare(query, graph),
-                                    graph,
-                                    Map.of("name", "i")))
-                    .as(query)
-                    .hasMessageContaining("schema index: 'i'");
-        }
-    }
-
-    @Test
     void everyOtherPartOccursInAComparedQuery() {
         var missing = new TreeSet<String>();
         addParts(Cypher25Parser.RULE_queryWithLocalDefinitions, new HashSet<>(), missing);
         assertThat(missing).hasSizeGreaterThan(400).contains("pathMode: ACYCLIC");
-        Stream.of(RecordedAnswers.ofNeo4j().keySet(), REJECTED.values(), SEARCHES)
+        Stream.of(
+                        RecordedAnswers.ofNeo4j().keySet(),
+                        RecordedAnswers.ofSearches().keySet(),
+                        REJECTED.values())
                 .flatMap(Collection::stream)
                 .forEach(query -> missing.removeAll(parts(query)));
         assertThat(missing).isEmpty();
