@@ -18,6 +18,7 @@
     <module>storage/search</module>
     <module>control/operations</module>
     <module>control/fleet</module>
+    <module>control/egress</module>
     <module>graphs/files</module>
     <module>graphs/schema</module>
     <module>graphs/imports</module>
@@ -148,6 +149,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

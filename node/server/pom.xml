@@ -11,6 +11,7 @@
   <artifactId>server</artifactId>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>

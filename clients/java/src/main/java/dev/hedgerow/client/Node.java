@@ -1,6 +1,6 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.api.Backup;
+import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.api.NodeStatus.Health;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.client.http.Transport;

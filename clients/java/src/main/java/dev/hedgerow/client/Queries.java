@@ -1,9 +1,9 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.api.RunningQueries;
-import dev.hedgerow.api.RunningQueries.RunningQuery;
-import dev.hedgerow.api.SlowQueries;
-import dev.hedgerow.api.SlowQueries.SlowQuery;
+import dev.hedgerow.api.Query.RunningQueries;
+import dev.hedgerow.api.Query.RunningQueries.RunningQuery;
+import dev.hedgerow.api.Query.SlowQueries;
+import dev.hedgerow.api.Query.SlowQueries.SlowQuery;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import java.util.List;

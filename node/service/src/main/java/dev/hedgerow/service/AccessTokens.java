@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.service.Principal.Scope;
 import dev.hedgerow.service.access.Digests;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;

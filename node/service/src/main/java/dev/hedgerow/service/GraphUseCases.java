@@ -27,6 +27,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.GraphQuota;

@@ -1,6 +1,11 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.kernel.GraphId;
+import java.util.ArrayList;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * The authenticated caller of a request.
@@ -20,5 +25,81 @@ public record Principal(
      */
     public Optional<String> own(Optional<String> key) {
         return key.map(text -> token + ":" + text);
+    }
+
+    /**
+     * The part of a tenant that a token can access.
+     *
+     * @param graphs the accessible graphs; none for an empty set, all of the tenant if absent
+     * @param branches the prefix of the branches that it can write to; none for an empty text, all
+     *     if absent
+     * @param queries the names of stored queries; if present, the token can run these and do
+     *     nothing else
+     */
+    public record Scope(
+            Optional<NavigableSet<GraphId>> graphs,
+            Optional<String> branches,
+            Optional<NavigableSet<String>> queries) {
+        /** The maximum number of graphs in the scope of one token. */
+        public static final int GRAPHS_MAX = 100;
+
+        /** The complete tenant. */
+        public static final Scope TENANT =
+                new Scope(Optional.empty(), Optional.empty(), Optional.empty());
+
+        public Scope {
+            graphs = graphs.map(TreeSet::new);
+            queries = queries.map(TreeSet::new);
+        }
+
+        public boolean includes(GraphId graph) {
+            return graphs.isEmpty() || graphs.get().contains(graph);
+        }
+
+        public boolean includesBranch(String branch) {
+            return branches.map(prefix -> !prefix.isEmpty() && branch.startsWith(prefix))
+                    .orElse(true);
+        }
+
+        /** Whether the scope is the complete tenant. */
+        public boolean isWhole() {
+            return graphs.isEmpty() && branches.isEmpty() && queries.isEmpty();
+        }
+
+        /** What a scope that is not {@link #isWhole whole} allows, to follow "restricted to". */
+        public String restriction() {
+            var limits = new ArrayList<String>();
+            graphs.ifPresent(
+                    some -> limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
+            branches.ifPresent(prefix ->
+                    limits.add(
+                            prefix.isEmpty()
+                                    ? "reading"
+                                    : "branches that begin with '" + prefix + "'"));
+            return String.join(" and to ", limits);
+        }
+
+        /** {@code all graphs}, for logs. */
+        @Override
+        public String toString() {
+            String which =
+                    graphs.map(some ->
+                                    switch (some.size()) {
+                                        case 0 -> "no graph";
+                                        case 1 -> "1 graph";
+                                        default -> some.size() + " graphs";
+                                    })
+                            .orElse("all graphs");
+            return which
+                    + branches.map(Scope::writable).orElse("")
+                    + queries.map(names -> ", only %d stored queries".formatted(names.size()))
+                            .orElse("");
+        }
+
+        private static String writable(String prefix) {
+            return prefix.isEmpty()
+                    ? ", no branch"
+                    : ", branches " + prefix + "…, not " + Branch.MAIN;
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
+import dev.hedgerow.egress.Egress;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
@@ -41,7 +42,6 @@ public final class UseCases {
     private final CypherUseCases cypher;
     private final ReleaseUseCases releases;
     private final OperationUseCases operations;
-    private final FleetUseCases fleet;
     private final AccessTokens access;
     private final TokenUseCases tokens;
     private final StorageUseCases storage;
@@ -98,7 +98,6 @@ public final class UseCases {
                         applySchema,
                         changeRule,
                         applySchemaToGraphs);
-        fleet = new FleetUseCases(parts, authorizer, replaceInstance);
 
         tokens = new TokenUseCases(parts, authorizer, once, access);
         storage =
@@ -179,10 +178,6 @@ public final class UseCases {
         return operations;
     }
 
-    public FleetUseCases fleet() {
-        return fleet;
-    }
-
     /** Finds the holders of access tokens. */
     public AccessTokens accessTokens() {
         return access;
@@ -213,7 +208,7 @@ public final class UseCases {
         return tokens;
     }
 
-    /** The members of the cluster. */
+    /** The members of the cluster, and its instances, volumes and placements. */
     public ClusterUseCases cluster() {
         return cluster;
     }
@@ -231,6 +226,7 @@ public final class UseCases {
             Queries queries,
             Tables tables,
             Optional<Cluster> cluster,
+            Egress egress,
             Environment environment) {
         /** Creates the dependencies. The use cases take the time from the store. */
         public ServiceDependencies {
@@ -241,5 +237,31 @@ public final class UseCases {
         <T> T charged(Principal principal, Supplier<T> work) {
             return queries.withMemory(principal.account(), account -> account.bind(work));
         }
+    }
+
+    /**
+     * Limits for a tenant and for each of its tokens.
+     *
+     * @param tenant the limits for all tokens together
+     * @param token the limits for each token
+     * @param tenantBytes of the graphs of a tenant on disk, with their history; 0 for no limit
+     */
+    public record Quotas(Quota tenant, Quota token, long tenantBytes) {
+        /**
+         * The limits of one tenant or token.
+         *
+         * @param graphs existing ones; for a token, those that it has created
+         * @param branches of a graph without main; for a token, those that it has created
+         * @param requests running at the same time
+         * @param bodyMemory the share of the memory for request bodies, in percent
+         */
+        public record Quota(int graphs, int branches, int requests, int bodyMemory) {}
+
+        /**
+         * The default limits. They are far above ordinary use, and stop a program that is out of
+         * control.
+         */
+        public static final Quotas DEFAULT =
+                new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 1_000, 256, 60), 0);
     }
 }

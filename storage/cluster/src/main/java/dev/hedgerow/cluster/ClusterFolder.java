@@ -10,12 +10,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
  * The folder {@code cluster} in the data folder of a node. The settings are written last, so a
- * folder without them is not used.
+ * folder without them belongs to a single node.
  */
 final class ClusterFolder {
     private static final String SETTINGS = "cluster.json";
@@ -27,6 +28,7 @@ final class ClusterFolder {
     private static final String COPIED = "copied";
     private static final String SOURCE = "source.json";
     private static final String REPLACED = "replaced.json";
+    private static final int SECRET_BYTES = 32;
 
     private final Path folder;
 
@@ -62,12 +64,10 @@ final class ClusterFolder {
      * @param secret encrypts the key of the authority in the store
      */
     void write(ClusterSettings settings, NodeCertificate certificate, byte[] secret) {
-        DurableFiles.make(folder);
-        var _ = PrivateFolders.make(folder);
+        writeSecret(secret);
         write(KEY, Pem.key(certificate.key()));
         write(CERTIFICATE, Pem.certificate(certificate.certificate()));
         write(AUTHORITY, Pem.certificate(certificate.authority()));
-        DurableFiles.write(folder.resolve(SECRET), secret);
         DurableFiles.write(folder.resolve(SETTINGS), Json.write(settings));
     }
 
@@ -85,6 +85,21 @@ final class ClusterFolder {
 
     void write(ServerCertificate certificate) {
         write(FOR_CLIENTS, certificate.pem());
+    }
+
+    void writeSecret(byte[] secret) {
+        DurableFiles.make(folder);
+        var _ = PrivateFolders.make(folder);
+        DurableFiles.write(folder.resolve(SECRET), secret);
+    }
+
+    byte[] secretOrNew() {
+        if (!Files.exists(folder.resolve(SECRET)) && settings().isEmpty()) {
+            var secret = new byte[SECRET_BYTES];
+            new SecureRandom().nextBytes(secret);
+            writeSecret(secret);
+        }
+        return secret();
     }
 
     byte[] secret() {

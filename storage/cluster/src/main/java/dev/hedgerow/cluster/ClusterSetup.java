@@ -24,7 +24,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -37,7 +36,7 @@ import tools.jackson.core.JacksonException;
 
 /** Prepares the data folder of a stopped node for a cluster. */
 public final class ClusterSetup {
-    private static final int SECRET_BYTES = 32;
+
     private static final Duration JOIN_MAX = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -152,8 +151,7 @@ public final class ClusterSetup {
                         keys.getPrivate(),
                         authority.issue(node, ClusterSettings.host(address), keys.getPublic()),
                         authority.certificate());
-        var secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
+        byte[] secret = folder.secretOrNew();
         // this write also ends what the store may know about the log of an earlier cluster
         new ClusterRecords(store, secret, new Ids(environment)).found(authority, retention);
         folder.setCopied(true);
@@ -294,5 +292,18 @@ public final class ClusterSetup {
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /**
+     * The secret of a data directory, which encrypts keys and credentials in the store. A single
+     * node creates it, the cluster that it founds keeps it, and every member gets it when it joins.
+     */
+    public static byte[] secretOf(Path data) {
+        return new ClusterFolder(data).secretOrNew();
+    }
+
+    /** Gives a recovered data directory the secret of the member that it comes from. */
+    public static void copySecret(Path member, Path data) {
+        new ClusterFolder(data).writeSecret(new ClusterFolder(member).secret());
     }
 }

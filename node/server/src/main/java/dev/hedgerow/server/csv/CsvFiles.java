@@ -2,6 +2,7 @@ package dev.hedgerow.server.csv;
 
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,7 +45,7 @@ public final class CsvFiles implements Cypher.CsvSource {
      */
     public CsvFiles(List<Path> folders, List<String> hosts) {
         this.folders = List.copyOf(folders);
-        this.hosts = new AllowedHosts(hosts);
+        this.hosts = new AllowedHosts("csv-hosts", hosts);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.csv;
 
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -91,7 +92,9 @@ final class Download extends InputStream {
     }
 
     private int connect(URI url, AllowedHosts hosts) throws IOException {
-        InetSocketAddress address = hosts.resolve(url);
+        InetSocketAddress address =
+                hosts.resolve(
+                        url.getHost(), url.getPort(), url.getScheme().equals("https") ? 443 : 80);
         socket.connect(address, CONNECT_MILLIS);
         if (url.getScheme().equals("https")) {
             var secure =

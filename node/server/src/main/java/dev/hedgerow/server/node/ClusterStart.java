@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;

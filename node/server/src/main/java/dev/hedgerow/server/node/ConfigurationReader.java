@@ -1,12 +1,12 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.server.csv.AllowedHosts;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
 import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.DynamoDb;
@@ -14,7 +14,7 @@ import dev.hedgerow.server.node.NodeConfiguration.Join;
 import dev.hedgerow.server.node.NodeConfiguration.ListenAddress;
 import dev.hedgerow.server.node.NodeConfiguration.TlsOptions;
 import dev.hedgerow.service.ClusterUseCases;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -331,7 +331,10 @@ public final class ConfigurationReader {
 
     private List<String> csvHosts() {
         List<String> hosts = list(NodeOption.CSV_HOSTS);
-        var _ = parsed(NodeOption.CSV_HOSTS, _ -> new AllowedHosts(hosts));
+        var _ =
+                parsed(
+                        NodeOption.CSV_HOSTS,
+                        _ -> new AllowedHosts(NodeOption.CSV_HOSTS.key(), hosts));
         return hosts;
     }
 

@@ -1,9 +1,12 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.dynamodb.Tables;
+import dev.hedgerow.egress.Egress;
+import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.fleet.Capacity;
 import dev.hedgerow.fleet.Fleet;
@@ -104,6 +107,7 @@ public final class Node implements AutoCloseable {
                                 queries,
                                 tables,
                                 cluster,
+                                egress(configuration),
                                 environment),
                         configuration.quotas());
         if (restoredDataFolder.isDue()) {
@@ -119,6 +123,10 @@ public final class Node implements AutoCloseable {
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+    }
+
+    private static Egress egress(NodeConfiguration configuration) {
+        return new Egress(new Secrets(ClusterSetup.secretOf(configuration.data())));
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {
@@ -146,7 +154,7 @@ public final class Node implements AutoCloseable {
         return fleet.startHeartbeat(
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
-                useCases.fleet()::replaceLost,
+                useCases.cluster()::replaceLost,
                 () -> LOG.log(Level.ERROR, DEPOSED));
     }
 

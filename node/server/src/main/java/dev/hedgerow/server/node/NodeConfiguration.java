@@ -2,7 +2,7 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.embeddings.ModelSettings;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

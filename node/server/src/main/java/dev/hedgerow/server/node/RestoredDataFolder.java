@@ -78,6 +78,7 @@ public final class RestoredDataFolder {
                 // the fleet knows this member as a running instance, unlike a founder that was
                 // removed
                 Identity.read(member).ifPresent(identity -> identity.write(data));
+                ClusterSetup.copySecret(member, data);
                 var _ = install(scratch.resolve("backup"), data, revokesTokens);
                 return result;
             } finally {

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Backup;
-import dev.hedgerow.api.Backup.CreateBackup;
+import dev.hedgerow.api.NodeStatus.Backup;
+import dev.hedgerow.api.NodeStatus.Backup.CreateBackup;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;

@@ -10,7 +10,7 @@ import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.server.http.Route;
-import dev.hedgerow.service.FleetUseCases;
+import dev.hedgerow.service.ClusterUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,8 @@ final class FleetRoutes {
                 Route.get("/v1/placements/{graph}", this::placement));
     }
 
-    private FleetUseCases fleet() {
-        return restContext.useCases().fleet();
+    private ClusterUseCases fleet() {
+        return restContext.useCases().cluster();
     }
 
     private static Page.Request page(Call call) {
@@ -84,7 +84,7 @@ final class FleetRoutes {
                 volumes.stream().map(each -> each.id().value()).toList());
     }
 
-    private static Volume volume(FleetUseCases.VolumeUsage volumeUsage) {
+    private static Volume volume(ClusterUseCases.VolumeUsage volumeUsage) {
         var volume = volumeUsage.volume();
         return new Volume(
                 volumeUsage.space().map(space -> space.bytes()),
@@ -100,7 +100,7 @@ final class FleetRoutes {
                 volume.epoch());
     }
 
-    private static Placement placement(FleetUseCases.NamedPlacement namedPlacement) {
+    private static Placement placement(ClusterUseCases.NamedPlacement namedPlacement) {
         var placement = namedPlacement.placement();
         return new Placement(
                 placement.graph().value(),

@@ -17,8 +17,8 @@ import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
-import dev.hedgerow.service.Quotas;
 import dev.hedgerow.service.UseCases;
+import dev.hedgerow.service.UseCases.Quotas;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,11 +107,11 @@ public final class RestContext {
         return routes;
     }
 
-    Clock clock() {
+    public Clock clock() {
         return clock;
     }
 
-    UseCases useCases() {
+    public UseCases useCases() {
         return started.get()
                 .orElseThrow(() ->
                         HedgerowException.of(
@@ -122,7 +122,7 @@ public final class RestContext {
      * Authenticates the caller by its bearer token, or by the session of its browser. The call
      * counts for the quotas of the token and the tenant.
      */
-    Principal caller(Call call) {
+    public Principal caller(Call call) {
         return admitted(call, authenticated(call));
     }
 
@@ -169,7 +169,7 @@ public final class RestContext {
      *
      * @param what the action, for the message: {@code create a graph}
      */
-    Principal caller(Call call, AccessLevel needed, String what) {
+    public Principal caller(Call call, AccessLevel needed, String what) {
         Principal principal = caller(call);
         useCases().checkRight(principal, needed, what);
         return principal;
@@ -192,7 +192,7 @@ public final class RestContext {
     }
 
     /** Says later whether the token or session of a call is still valid. */
-    BooleanSupplier validity(Call call) {
+    public BooleanSupplier validity(Call call) {
         Optional<String> secret = call.token().or(() -> sessions.secret(call));
         return () -> {
             try {
@@ -215,11 +215,11 @@ public final class RestContext {
                         "The request has no bearer token; send the one in the file 'token' of the node's data directory"));
     }
 
-    static String graph(Call call) {
+    public static String graph(Call call) {
         return call.parameter("graph");
     }
 
-    static ViewAddress at(Call call) {
+    public static ViewAddress at(Call call) {
         return call.given("at").map(ViewAddress::parse).orElse(ViewAddress.MAIN);
     }
 
@@ -227,19 +227,19 @@ public final class RestContext {
      * A branch in a query or body; main when it is absent. An empty name is refused, because a
      * script with an unset variable sends it.
      */
-    static String branch(Optional<String> on) {
+    public static String branch(Optional<String> on) {
         if (on.filter(String::isEmpty).isPresent()) {
             throw Call.invalid("The name of the branch is empty: leave it out for main");
         }
         return on.orElse(Branch.MAIN);
     }
 
-    static int limit(Call call) {
+    public static int limit(Call call) {
         return call.intParameter("limit", 1, 1000, 100);
     }
 
     /** A query parameter that is {@code true} or {@code false}, the default. */
-    static boolean flag(Call call, String name) {
+    public static boolean flag(Call call, String name) {
         return call.query(name)
                 .map(word ->
                         switch (word) {
@@ -254,7 +254,7 @@ public final class RestContext {
     }
 
     /** Whether integers beyond 2^53 are written as strings. */
-    static boolean safeNumbers(Call call) {
+    public static boolean safeNumbers(Call call) {
         return call.query("numbers")
                 .map(word ->
                         switch (word) {

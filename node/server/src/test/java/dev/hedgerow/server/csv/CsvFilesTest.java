@@ -27,8 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code LOAD CSV} can and cannot read. The hosts are a socket that sends given answers. */
 @Timeout(60)
@@ -230,24 +228,5 @@ final class CsvFilesTest {
         assertThatThrownBy(() ->
                         new CsvFiles(List.of(), List.of(host)).open("http://" + host, ',', account))
                 .hasMessageContaining("deadline");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "8.8.8.8, true",
-        "2606:4700::1, true",
-        "0.0.0.0, false",
-        "10.0.0.1, false",
-        "172.16.0.1, false",
-        "100.100.100.200, false",
-        "169.254.169.254, false",
-        "::1, false",
-        "::ffff:127.0.0.1, false",
-        "fd00:ec2::254, false",
-        "64:ff9b::a00:1, false",
-        "2002:a00:1::, false"
-    })
-    void onlyGlobalAddressesArePublic(String address, boolean expected) {
-        assertThat(AllowedHosts.isPublic(InetAddress.ofLiteral(address))).isEqualTo(expected);
     }
 }

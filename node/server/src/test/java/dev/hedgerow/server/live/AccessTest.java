@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -12,7 +12,7 @@ import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;

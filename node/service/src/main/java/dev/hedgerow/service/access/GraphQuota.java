@@ -3,7 +3,7 @@ package dev.hedgerow.service.access;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.service.Quotas;
+import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
 

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.csv;
+package dev.hedgerow.egress;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,17 +10,20 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * The hosts of the setting {@code csv-hosts}. An entry without a port allows the default port of
- * each scheme. A name whose address is not a public one is allowed only if that address is an entry
- * too.
+ * The hosts that a setting of the node allows. An entry without a port allows the default port of
+ * each protocol. A name whose address is not a public one is allowed only if that address is an
+ * entry too.
  */
 public final class AllowedHosts {
+    private final String setting;
     private final List<URI> entries;
 
     /**
+     * @param setting its name, for errors
      * @throws IllegalArgumentException for an entry that is not {@code HOST} or {@code HOST:PORT}
      */
-    public AllowedHosts(List<String> entries) {
+    public AllowedHosts(String setting, List<String> entries) {
+        this.setting = setting;
         this.entries = entries.stream().map(AllowedHosts::entry).toList();
     }
 
@@ -39,32 +42,34 @@ public final class AllowedHosts {
     }
 
     /**
-     * The address to connect to. It blocks while the name is resolved.
+     * The address to connect to. Connect to it and not to the name, which can resolve differently
+     * the next time (DNS rebinding). It blocks while the name is resolved.
      *
+     * @param port negative for {@code defaultPort}
      * @throws HedgerowException FORBIDDEN
      */
-    InetSocketAddress resolve(URI url) throws UnknownHostException {
-        int standard = url.getScheme().equals("https") ? 443 : 80;
-        int port = url.getPort() < 0 ? standard : url.getPort();
+    public InetSocketAddress resolve(String host, int port, int defaultPort)
+            throws UnknownHostException {
+        int actual = port < 0 ? defaultPort : port;
         if (entries.stream()
                 .noneMatch(each ->
-                        each.getHost().equalsIgnoreCase(url.getHost())
-                                && port == (each.getPort() < 0 ? standard : each.getPort()))) {
+                        each.getHost().equalsIgnoreCase(host)
+                                && actual == (each.getPort() < 0 ? defaultPort : each.getPort()))) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "LOAD CSV cannot read from %.255s:%d. The node's operator can allow hosts with the setting csv-hosts."
-                            .formatted(url.getHost(), port));
+                    "The node may not connect to %.255s:%d. Its operator can allow hosts with the setting %s."
+                            .formatted(host, actual, setting));
         }
-        for (InetAddress address : InetAddress.getAllByName(url.getHost())) {
+        for (InetAddress address : InetAddress.getAllByName(host)) {
             if (isPublic(address)
                     || entries.stream().anyMatch(each -> isLiteralOf(each.getHost(), address))) {
-                return new InetSocketAddress(address, port);
+                return new InetSocketAddress(address, actual);
             }
         }
         throw HedgerowException.of(
                 Failure.FORBIDDEN,
-                "LOAD CSV cannot read from %s, because its address is not public. The node's operator can add that address to the setting csv-hosts."
-                        .formatted(url.getHost()));
+                "The node may not connect to %s, because its address is not public. Its operator can add that address to the setting %s."
+                        .formatted(host, setting));
     }
 
     private static boolean isLiteralOf(String host, InetAddress address) {

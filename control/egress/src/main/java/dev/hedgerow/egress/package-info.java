@@ -1,0 +1,9 @@
+/**
+ * What a node may reach outside itself, and the credentials for it. Only the node's operator allows
+ * a destination, and every use checks it again (OWASP, Server-Side Request Forgery Prevention Cheat
+ * Sheet).
+ */
+@NullMarked
+package dev.hedgerow.egress;
+
+import org.jspecify.annotations.NullMarked;
