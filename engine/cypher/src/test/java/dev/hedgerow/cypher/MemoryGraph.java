@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,6 +134,13 @@ public final class MemoryGraph implements GraphData, GraphWriter {
             @Override
             public long size() {
                 return nodes.size();
+            }
+
+            /** Reads the nodes of all labels, which the caller cannot count from the result. */
+            @Override
+            public Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
+                account.checkpoint();
+                return scan();
             }
 
             @Override
