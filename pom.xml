@@ -22,6 +22,7 @@
     <module>graphs/files</module>
     <module>graphs/schema</module>
     <module>graphs/imports</module>
+    <module>graphs/exports</module>
     <module>graphs/graph</module>
     <module>dynamodb</module>
     <module>engine/cypher</module>
@@ -113,10 +114,23 @@
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${dep.rocksdb}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.0.1</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.0</version></dependency>
-      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version>
-        <!-- only for statistics of geometries, which are not read -->
-        <exclusions><exclusion><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId><version>${dep.parquet}</version></dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId><artifactId>parquet-hadoop</artifactId><version>${dep.parquet}</version>
+        <!-- only the file writer is used, with a codec that needs no Hadoop -->
+        <exclusions>
+          <exclusion><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></exclusion>
+          <exclusion><groupId>commons-pool</groupId><artifactId>commons-pool</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${dep.awssdk}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId><version>${dep.parquet}</version>
         <exclusions><exclusion><groupId>javax.annotation</groupId><artifactId>javax.annotation-api</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
@@ -152,6 +166,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId><version>${project.version}</version></dependency>

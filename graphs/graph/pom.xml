@@ -21,5 +21,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>disk</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -77,7 +77,9 @@ class Node:
 
 @pytest.fixture(scope="session")
 def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
-    node = Node(tmp_path_factory.mktemp("node"))
+    home = tmp_path_factory.mktemp("node")
+    (home / "exports").mkdir()
+    node = Node(home, "--export-locations", str(home / "exports"))
     yield node
     node.kill()
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 import os
 import socket
+import tempfile
 import time
 import uuid
 import weakref
+import zipfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
@@ -307,6 +309,25 @@ def download(transport: Transport, call: Call, file: str | os.PathLike[str]) -> 
         return headers
     finally:
         partial.unlink(missing_ok=True)
+
+
+def unpack(transport: Transport, call: Call, folder: str | os.PathLike[str]) -> httpx.Headers:
+    """Unpacks a ZIP response into a new or empty directory, if the response is complete."""
+    target = Path(folder)
+    target.mkdir(parents=True, exist_ok=True)
+    if any(target.iterdir()):
+        raise FileExistsError(f"{target} is not empty: export to a new directory")
+
+    def read(response: httpx.Response) -> httpx.Headers:
+        with closing(response), tempfile.TemporaryFile(dir=target) as copy:
+            copy.writelines(response.iter_bytes())
+            with zipfile.ZipFile(copy) as archive:
+                if "problem.json" in archive.namelist():
+                    raise error_of(json.loads(archive.read("problem.json")), write=False, key=None)
+                archive.extractall(target)
+        return response.headers
+
+    return transport.send(replace(call, accept="application/zip"), read)
 
 
 def json_lines(response: httpx.Response) -> Iterator[Any]:

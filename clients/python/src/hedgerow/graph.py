@@ -14,7 +14,7 @@ import httpx
 
 from ._frames import Frame, write_rows
 from ._json import build
-from ._transport import Call, Transport, download, new_key, pages, path
+from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
@@ -441,10 +441,34 @@ class Graph:
         self._written("fork", {"name": name, "at": view(at)}, progress, key)
         return Graph(self._transport, name)
 
-    def export(self, file: str | os.PathLike[str], at: View = "main") -> str:
-        """Writes all nodes and edges of a view to a JSONL file. Returns the commit."""
-        call = Call("GET", self._path("export"), {"at": view(at)})
-        return download(self._transport, call, file)["Hedgerow-Commit"]
+    def export(
+        self,
+        file: str | os.PathLike[str],
+        at: View = "main",
+        *,
+        format: Literal["jsonl", "parquet", "csv"] = "jsonl",
+    ) -> str:
+        """Writes all nodes and edges of a view on this machine. Returns the commit.
+
+        JSONL is one file. Parquet and CSV need an empty directory, and have one for each type.
+        """
+        if "://" in os.fspath(file):
+            raise ValueError("export() writes on this machine: use start_export() for S3")
+        call = Call("GET", self._path("export"), {"at": view(at), "format": format})
+        write = download if format == "jsonl" else unpack
+        return write(self._transport, call, file)["Hedgerow-Commit"]
+
+    def start_export(
+        self,
+        to: str,
+        at: View = "main",
+        *,
+        format: Literal["parquet", "csv"] = "parquet",
+        key: str | None = None,
+    ) -> Operation:
+        """Lets the node write a view to ``s3://BUCKET/PREFIX`` or a directory of its machine."""
+        body = {"to": to, "at": view(at), "format": format}
+        return operation_of(self._transport, self._post("export", body, key))
 
     def dump(self, file: str | os.PathLike[str]) -> None:
         """Writes the graph with its history to a file for :meth:`Client.load_dump`."""

@@ -1728,6 +1728,16 @@ export interface SlowQuery {
     plan: PlanStep[];
 }
 
+/** An export that the node writes. */
+export interface StartExport {
+    /** An empty directory of the node, or `s3://BUCKET/PREFIX`, that its operator has allowed */
+    to: string;
+    /** A view; main by default */
+    at?: string;
+    /** `parquet`, which is the default, or `csv` */
+    format?: string;
+}
+
 /** The time to run the query, and from request to response. */
 export interface Statistics {
     rows: number;

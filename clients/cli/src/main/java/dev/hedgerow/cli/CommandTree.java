@@ -30,6 +30,7 @@ import dev.hedgerow.cli.command.TagCommands;
 import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
+import dev.hedgerow.cli.export.ExportCommand;
 import dev.hedgerow.cli.imports.ImportCommand;
 import dev.hedgerow.cli.query.GqCommands;
 import dev.hedgerow.cli.query.SearchCommand;
@@ -96,8 +97,8 @@ final class CommandTree {
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
-            case "diff", "export", "load", "log", "mutate", "node", "update" ->
-                    new RowCommands(session);
+            case "export" -> new ExportCommand(session);
+            case "diff", "load", "log", "mutate", "node", "update" -> new RowCommands(session);
             case "doctor" -> new DoctorCommands(session);
             case "find", "queries", "query", "shell" -> new QueryCommands(session);
             case "freshness", "warm" -> new FreshnessCommands(session);

@@ -11,6 +11,7 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.client.http.ExportArchive;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Paths;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Client for one graph. A view is a branch, a commit or a time. A branch is a name. */
@@ -171,6 +173,23 @@ public final class GraphClient {
     /** Exports all nodes and edges of a view. The caller closes the stream. */
     public Export export(Optional<String> at) {
         return Export.open(transport, Paths.graph(graph, "/export").with("at", at).toString());
+    }
+
+    /**
+     * Downloads a view into a new or empty directory, with a directory for each type. Returns the
+     * commit.
+     *
+     * @param format {@code parquet} or {@code csv}
+     * @param progress receives the bytes so far
+     */
+    public String export(Optional<String> at, String format, Path folder, LongConsumer progress) {
+        var path = Paths.graph(graph, "/export").with("at", at).with("format", Optional.of(format));
+        return ExportArchive.download(transport, path.toString(), folder, progress);
+    }
+
+    /** Starts an export that the node writes to S3, or to a directory of its machine. */
+    public Operation startExport(Graph.StartExport export) {
+        return transport.post(path("/export"), export, null, Operation.class);
     }
 
     public QueryResult query(Query query) {

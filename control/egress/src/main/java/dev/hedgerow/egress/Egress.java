@@ -1,4 +1,5 @@
 package dev.hedgerow.egress;
 
 /** The destinations that the operator of this node allows, and the cipher of their credentials. */
-public record Egress(Secrets secrets) {}
+public record Egress(
+        Secrets secrets, AllowedLocations sourceLocations, AllowedLocations exportLocations) {}

@@ -10,7 +10,8 @@ import java.util.Map;
  * Parquet files with any compression but LZO. Each row becomes a node row of the type {@link
  * JsonObjects#TYPE} with the columns as values. Dates, times and intervals become ISO 8601 text,
  * bytes become base64, and nested columns become lists and maps. Numbers are exact: {@code Long},
- * {@code BigInteger} or {@code BigDecimal}. Only NaN and the infinities are a {@code Double}.
+ * {@code BigInteger} or {@code BigDecimal}. Only negative zero, NaN and the infinities are a {@code
+ * Double}.
  */
 public final class Parquet {
     private Parquet() {}

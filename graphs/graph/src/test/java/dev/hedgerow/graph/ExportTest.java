@@ -2,6 +2,9 @@ package dev.hedgerow.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.exports.ExportReader;
+import dev.hedgerow.exports.ExportWriter;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -9,6 +12,7 @@ import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -17,7 +21,9 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.value.RandomValues;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +80,7 @@ class ExportTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void exportAndLoadRestoreEveryValue(boolean large) {
+    void exportAndLoadRestoreEveryValue(boolean large) throws IOException {
         var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
         try (var test = new TestGraph(StoreKind.MEMORY, folder.resolve("store"), SCHEMA, limits)) {
             for (int round = 0; round < 30; round++) {
@@ -89,6 +95,15 @@ class ExportTest {
             assertThat(state(copy)).as("seed %d", seed).isEqualTo(all);
             assertThat(new String(export(copy), StandardCharsets.UTF_8))
                     .isEqualTo(new String(export, StandardCharsets.UTF_8));
+
+            for (Manifest.Format format : Manifest.Format.values()) {
+                var other =
+                        test.graphs.create(
+                                new CreateGraph(
+                                        "default", format.toString(), SCHEMA, "c.pg", "ann"));
+                load(other, throughTables(test.graph, format));
+                assertThat(state(other)).as("%s, seed %d", format, seed).isEqualTo(all);
+            }
 
             // the load removes values that the export does not contain
             List<Row> others = new ArrayList<>();
@@ -238,5 +253,20 @@ class ExportTest {
         var in = new ByteArrayInputStream(export);
         var source = JsonLines.of(in, "export", OptionalLong.of(export.length));
         graph.load(LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
+    }
+
+    private byte[] throughTables(Graph graph, Manifest.Format format) throws IOException {
+        var files = new HashMap<String, byte[]>();
+        try (GraphView view = graph.view(ViewAddress.MAIN)) {
+            new ExportWriter(format, files::put, _ -> {}, ResourceAccount.UNLIMITED)
+                    .write("g", "c", view.schema(), view::each);
+        }
+        Path tables = folder.resolve(format.toString());
+        for (var file : files.entrySet()) {
+            Files.createDirectories(tables.resolve(file.getKey()).resolveSibling(""));
+            Files.write(tables.resolve(file.getKey()), file.getValue());
+        }
+        ExportReader.convert(tables, folder.resolve("rows"));
+        return Files.readAllBytes(folder.resolve("rows"));
     }
 }

@@ -102,4 +102,14 @@ public record Graph(
      * @param key the values of its key as text, or its generated id
      */
     public record EraseNode(String type, List<String> key) {}
+
+    /**
+     * An export that the node writes.
+     *
+     * @param to an empty directory of the node, or {@code s3://BUCKET/PREFIX}, that its operator
+     *     has allowed
+     * @param at a view; main by default
+     * @param format {@code parquet}, which is the default, or {@code csv}
+     */
+    public record StartExport(String to, Optional<String> at, Optional<String> format) {}
 }

@@ -18,6 +18,7 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.export.ExportGraph;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.ChangeRule;
@@ -212,7 +213,7 @@ public final class OperationUseCases {
             authorizer.checkBranch(principal, action, Branch.MAIN);
         } else if (operation.kind().equals(applySchemaToGraphs.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (List.of(removeGraph.kind(), Erase.KIND, CompactGraph.KIND)
+        } else if (List.of(removeGraph.kind(), Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
                 .contains(operation.kind())) {
             authorizer.check(principal, AccessLevel.ADMINISTER, action);
         } else {

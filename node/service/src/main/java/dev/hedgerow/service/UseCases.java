@@ -36,6 +36,7 @@ public final class UseCases {
     private final BranchUseCases branches;
     private final SchemaUseCases schemas;
     private final RowUseCases rows;
+    private final ExportUseCases exports;
     private final MergeUseCases merges;
     private final ReviewUseCases reviews;
     private final GraphQueryUseCases graphQueries;
@@ -79,6 +80,7 @@ public final class UseCases {
                         parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
         branches = new BranchUseCases(parts, authorizer, once, quotas);
         rows = new RowUseCases(parts, authorizer);
+        exports = new ExportUseCases(parts, authorizer, once, rows);
         var checks = new Checks(parts.queries(), authorizer);
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
@@ -112,6 +114,7 @@ public final class UseCases {
     public List<OperationType<?>> operationTypes() {
         return List.of(
                 removeGraph,
+                exports.operationType(),
                 applySchema,
                 changeRule,
                 applySchemaToGraphs,
@@ -149,6 +152,10 @@ public final class UseCases {
     /** Reads and writes rows. */
     public RowUseCases rows() {
         return rows;
+    }
+
+    public ExportUseCases exports() {
+        return exports;
     }
 
     public MergeUseCases merges() {

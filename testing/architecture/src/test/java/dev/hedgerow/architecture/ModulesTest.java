@@ -40,6 +40,7 @@ final class ModulesTest {
                     Map.entry("cluster", Set.of("kernel", "consensus", "store", "raft")),
                     Map.entry("schema", Set.of("kernel", "store", "files", "search")),
                     Map.entry("imports", Set.of("kernel", "files", "schema")),
+                    Map.entry("exports", Set.of("kernel", "files", "schema")),
                     Map.entry("graph", Set.of("kernel", "disk", "store", "files", "schema")),
                     Map.entry("cypher", Set.of("kernel", "search")),
                     Map.entry(
@@ -71,6 +72,7 @@ final class ModulesTest {
                                     "egress",
                                     "cluster",
                                     "schema",
+                                    "exports",
                                     "graph",
                                     "cypher",
                                     "columns",
@@ -99,6 +101,7 @@ final class ModulesTest {
                                     "egress",
                                     "cluster",
                                     "schema",
+                                    "exports",
                                     "imports",
                                     "graph",
                                     "cypher",
@@ -113,7 +116,9 @@ final class ModulesTest {
                     Map.entry("console", Set.of()),
                     Map.entry("client", Set.of("kernel", "api")),
                     Map.entry("packagednode", Set.of("kernel", "harness", "client", "api")),
-                    Map.entry("cli", Set.of("kernel", "api", "client", "schema", "imports")),
+                    Map.entry(
+                            "cli",
+                            Set.of("kernel", "api", "client", "schema", "exports", "imports")),
                     Map.entry(
                             "testsupport",
                             Set.of(

@@ -102,7 +102,7 @@ public final class OperationCommands {
     }
 
     /** Shows the steps of the operation until it ends. Returns its exit code. */
-    static int watch(Session session, String id) {
+    public static int watch(Session session, String id) {
         StepProgress lines = new StepProgress(session.terminal(), "");
         Operation ended =
                 session.node().operations().watch(id, session.json() ? operation -> {} : lines);

@@ -19,18 +19,12 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
-import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,12 +54,10 @@ public final class RowCommands {
               hedgerow load shop --edge Ordered=orders.csv:from=customer,to=product
               hedgerow load shop --node Customer=today.csv --mode sync --preview
               hedgerow load shop export.jsonl
+              hedgerow load shop exported-directory
 
             'hedgerow help loading-files' explains columns, modes and types.
             """;
-
-    /** Exported rows between two checks whether the output can be written. */
-    private static final int ROWS_PER_CHECK = 10_000;
 
     private final Session session;
 
@@ -79,7 +71,7 @@ public final class RowCommands {
             footer = LOAD_FOOTER)
     int load(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(arity = "0..*", paramLabel = "FILE.jsonl") List<Path> files,
+            @Parameters(arity = "0..*", paramLabel = "FILE.jsonl|EXPORT") List<Path> files,
             @Option(
                             names = "--node",
                             paramLabel = "TYPE=FILE.csv[:property=column,…]",
@@ -365,57 +357,6 @@ public final class RowCommands {
                                 writeResult.branch(),
                                 writeResult.commit(),
                                 writeResult.replayed() ? " (done before with this key)" : ""));
-    }
-
-    @Command(name = "export", description = "Write every node and edge as JSONL")
-    int export(
-            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
-            @Option(
-                            names = "--to",
-                            paramLabel = "FILE.jsonl",
-                            description = "Default: the standard output")
-                    Optional<Path> file)
-            throws IOException {
-        try (Export export = session.node().graph(graphAddress.graph()).export(graphAddress.at());
-                Writer target = target(file)) {
-            long rows = 0;
-            for (var row = export.next(); row.isPresent(); row = export.next()) {
-                target.write(row.orElseThrow());
-                target.write('\n');
-                rows++;
-                if (rows % ROWS_PER_CHECK == 0) {
-                    target.flush();
-                    session.terminal().check();
-                }
-            }
-            target.flush();
-            session.terminal().check();
-            session.terminal()
-                    .err()
-                    .printf(
-                            "Exported %s of %s at %s%n",
-                            TextFormat.plural(rows, "row"), graphAddress.graph(), export.commit());
-        } catch (IOException e) {
-            throw named(e, file);
-        }
-        return 0;
-    }
-
-    /** The reason alone, such as a full disk, does not name the file. */
-    private static IOException named(IOException exception, Optional<Path> file) {
-        return file.isEmpty() || exception instanceof FileSystemException
-                ? exception
-                : new IOException(
-                        "%s could not be written: %s"
-                                .formatted(file.orElseThrow(), exception.getMessage()),
-                        exception);
-    }
-
-    private Writer target(Optional<Path> file) throws IOException {
-        return file.isPresent()
-                ? Files.newBufferedWriter(file.orElseThrow())
-                : new BufferedWriter(
-                        new OutputStreamWriter(session.terminal().out(), StandardCharsets.UTF_8));
     }
 
     @Command(name = "node", description = "Show a node of a graph by its key")

@@ -2,10 +2,13 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Load;
+import dev.hedgerow.exports.ExportReader;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.imports.ParquetFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +20,19 @@ public final class ConvertedFiles {
     private ConvertedFiles() {}
 
     /**
-     * The same load, with its Parquet files as JSONL.
+     * The same load, with its Parquet files and exports as JSONL.
      *
      * @param folder for the converted files
      */
     public static Load converted(Load load, Path folder) {
         List<Path> rows = new ArrayList<>(load.rows());
+        for (int i = 0; i < rows.size(); i++) {
+            if (Files.isRegularFile(rows.get(i).resolve(Manifest.SCHEMA_FILE))) {
+                Path lines = folder.resolve("export" + i + ".jsonl");
+                ExportReader.convert(rows.get(i), lines);
+                rows.set(i, lines);
+            }
+        }
         return new Load(
                 load.branch(),
                 remaining(load.nodes(), false, rows, folder),

@@ -5,7 +5,7 @@ import dev.hedgerow.cli.session.JsonOutput;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the results of erasures and compactions. */
+/** Prints the results of erasures, exports and compactions. */
 public final class OperationOutputs {
     private OperationOutputs() {}
 
@@ -17,6 +17,13 @@ public final class OperationOutputs {
                         : JsonOutput.MAPPER.valueToTree(operation.output());
         if (output != null && operation.kind().equals("erase")) {
             printErasure(terminal, output);
+        } else if (output != null && operation.kind().equals("export")) {
+            terminal.out()
+                    .printf(
+                            "Exported %s at %s to %s%n",
+                            TextFormat.plural(output.path("rows").asLong(), "row"),
+                            output.path("commit").asString(),
+                            TextFormat.plain(output.path("to").asString()));
         } else if (output != null && operation.kind().equals("compact-graph")) {
             terminal.out()
                     .printf(

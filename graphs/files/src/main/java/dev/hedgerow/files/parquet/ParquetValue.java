@@ -96,13 +96,15 @@ final class ParquetValue {
 
     /** The shortest decimal that identifies a finite number. */
     static Object of(float number) {
-        return Float.isFinite(number)
+        return Float.isFinite(number) && Float.compare(number, -0f) != 0
                 ? new BigDecimal(Float.toString(number))
                 : (Object) (double) number;
     }
 
     static Object of(double number) {
-        return Double.isFinite(number) ? BigDecimal.valueOf(number) : (Object) number;
+        return Double.isFinite(number) && Double.compare(number, -0.0) != 0
+                ? BigDecimal.valueOf(number)
+                : (Object) number;
     }
 
     /** The type in the schema language of a column whose values alone would suggest another. */

@@ -3,6 +3,7 @@ package dev.hedgerow.server.csv;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -37,6 +38,7 @@ public final class CsvFiles implements Cypher.CsvSource {
     private static final int RECORD_FACTOR = 6;
 
     private final List<Path> folders;
+    private final AllowedLocations allowed;
     private final AllowedHosts hosts;
     private final AtomicInteger open = new AtomicInteger();
 
@@ -45,6 +47,7 @@ public final class CsvFiles implements Cypher.CsvSource {
      */
     public CsvFiles(List<Path> folders, List<String> hosts) {
         this.folders = List.copyOf(folders);
+        this.allowed = AllowedLocations.folders("csv-folders", folders);
         this.hosts = new AllowedHosts("csv-hosts", hosts);
     }
 
@@ -94,10 +97,8 @@ public final class CsvFiles implements Cypher.CsvSource {
                         List.of(
                                 Path.of(uri.getPath()),
                                 folder.resolve(uri.getPath().replaceFirst("^/+", "")))) {
-                    Path real = Files.isRegularFile(path) ? path.toRealPath() : null;
-                    if (real != null
-                            && Files.isDirectory(folder)
-                            && real.startsWith(folder.toRealPath())) {
+                    Path real = Files.isRegularFile(path) ? allowed.real(path).orElse(null) : null;
+                    if (real != null) {
                         return Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS);
                     }
                 }

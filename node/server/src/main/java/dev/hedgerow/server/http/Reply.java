@@ -3,6 +3,8 @@ package dev.hedgerow.server.http;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The response of a handler. */
 public sealed interface Reply {
@@ -43,6 +45,23 @@ public sealed interface Reply {
         @Override
         public Lines with(String header, String value) {
             return new Lines(writing, added(headers, header, value));
+        }
+    }
+
+    /**
+     * A ZIP archive, whose files are written while they are created. After a failure, the last one
+     * is {@code problem.json}.
+     */
+    record Archive(Consumer<BiConsumer<String, byte[]>> files, Map<String, String> headers)
+            implements Reply {
+        @Override
+        public int status() {
+            return 200;
+        }
+
+        @Override
+        public Archive with(String header, String value) {
+            return new Archive(files, added(headers, header, value));
         }
     }
 

@@ -10,6 +10,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.server.Request;
@@ -38,6 +41,7 @@ final class ReplyWriter {
         NOT_BEGUN,
         WHOLE,
         LINES,
+        ARCHIVE,
         EVENTS
     }
 
@@ -59,7 +63,7 @@ final class ReplyWriter {
         switch (reply) {
             case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
             case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
-            case Reply.Lines _, Reply.Events _ ->
+            case Reply.Lines _, Reply.Archive _, Reply.Events _ ->
                     throw new IllegalArgumentException("a probe has no stream to answer with");
         }
     }
@@ -84,6 +88,14 @@ final class ReplyWriter {
                 }
                 out.close();
             }
+            case Reply.Archive archive -> {
+                begin(archive, "application/zip", Stage.ARCHIVE);
+                if (!isHead()) {
+                    out = new ZipOutputStream(out);
+                    archive.files().accept(this::entry);
+                }
+                out.close();
+            }
             case Reply.Events events -> {
                 begin(events, "text/event-stream", Stage.EVENTS);
                 if (!isHead()) {
@@ -105,6 +117,10 @@ final class ReplyWriter {
             }
             case LINES -> {
                 new Lines().line(Map.of("problem", document));
+                out.close();
+            }
+            case ARCHIVE -> {
+                entry("problem.json", json.bytes(document));
                 out.close();
             }
             case EVENTS -> {
@@ -174,6 +190,23 @@ final class ReplyWriter {
         } catch (IOException e) {
             throw new ClientDisconnected(e);
         }
+    }
+
+    /** Entries are not compressed, which would take CPU outside of any slot. */
+    private void entry(String name, byte[] content) {
+        var checksum = new CRC32();
+        checksum.update(content);
+        var entry = new ZipEntry(name);
+        entry.setMethod(ZipEntry.STORED);
+        entry.setSize(content.length);
+        entry.setCrc(checksum.getValue());
+        try {
+            ((ZipOutputStream) out).putNextEntry(entry);
+        } catch (IOException e) {
+            throw new ClientDisconnected(e);
+        }
+        bytes(content);
+        flush();
     }
 
     private void value(Object value) {

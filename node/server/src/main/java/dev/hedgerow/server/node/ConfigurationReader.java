@@ -84,7 +84,7 @@ public final class ConfigurationReader {
         for (NodeOption nodeOption : NodeOption.values()) {
             boolean isSet = reader.values.containsKey(nodeOption);
             Value value = reader.value(nodeOption);
-            boolean isSecret = isSet && nodeOption == NodeOption.JOIN_TOKEN;
+            boolean isSecret = isSet && nodeOption.isSecret();
             all.add(
                     new Effective(
                             nodeOption,
@@ -194,6 +194,7 @@ public final class ConfigurationReader {
                         given(NodeOption.CLUSTER_ADDRESS),
                         (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
                         join());
+        NodeConfiguration.EgressSettings egress = new EgressReader(this, data).read();
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.INVALID_CONFIGURATION,
@@ -208,14 +209,16 @@ public final class ConfigurationReader {
                 new NodeConfiguration.StoreSettings(retention, storeMemory),
                 quotas,
                 logs,
-                cluster);
+                cluster,
+                egress);
     }
 
     private NodeConfiguration.QuerySettings queries(Path data) {
         return new NodeConfiguration.QuerySettings(
                 number(NodeOption.QUERY_MEMORY, 1, 90),
                 Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)),
-                csvFolders(data),
+                new EgressReader(this, data)
+                        .folders(NodeOption.CSV_FOLDERS, list(NodeOption.CSV_FOLDERS)),
                 csvHosts(),
                 parsed(
                                 NodeOption.EMBEDDING_MODELS,
@@ -226,10 +229,10 @@ public final class ConfigurationReader {
     }
 
     /** Empty if the parser rejects the value, which is then reported. */
-    private <T> Optional<T> parsed(NodeOption nodeOption, Function<String, T> parser) {
+    <T> Optional<T> parsed(NodeOption nodeOption, Function<String, T> parser) {
         try {
             return Optional.of(parser.apply(value(nodeOption).text()));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | HedgerowException e) {
             violations.add(
                     new Violation(value(nodeOption).place(), String.valueOf(e.getMessage())));
             return Optional.empty();
@@ -298,7 +301,7 @@ public final class ConfigurationReader {
                 : Optional.empty();
     }
 
-    private List<String> list(NodeOption nodeOption) {
+    List<String> list(NodeOption nodeOption) {
         return isSet(nodeOption)
                 ? Arrays.stream(value(nodeOption).text().split(",", -1))
                         .map(String::strip)
@@ -307,26 +310,18 @@ public final class ConfigurationReader {
                 : List.of();
     }
 
-    /** The data directory has the administrator's token, and the graphs of all tenants. */
-    private List<Path> csvFolders(Path data) {
-        String place = value(NodeOption.CSV_FOLDERS).place();
-        List<Path> folders =
-                list(NodeOption.CSV_FOLDERS).stream()
-                        .map(each -> path(new Value(each, place)))
-                        .toList();
-        for (Path folder : folders) {
-            if (!Files.isDirectory(folder)) {
-                violations.add(new Violation(place, "%s is not a directory".formatted(folder)));
-            } else if (LocalPaths.real(data).startsWith(LocalPaths.real(folder))
-                    || LocalPaths.real(folder).startsWith(LocalPaths.real(data))) {
-                violations.add(
-                        new Violation(
-                                place,
-                                "%s overlaps the data directory".formatted(folder),
-                                "use a directory that has only files to load"));
-            }
-        }
-        return folders;
+    /** Reports a problem of a setting. */
+    void reject(NodeOption nodeOption, String problem, String fix) {
+        violations.add(new Violation(value(nodeOption).place(), problem, fix));
+    }
+
+    /** One entry of a setting as an absolute path. */
+    Path directory(NodeOption nodeOption, String entry) {
+        return path(new Value(entry, value(nodeOption).place()));
+    }
+
+    String text(NodeOption nodeOption) {
+        return value(nodeOption).text();
     }
 
     private List<String> csvHosts() {
@@ -342,7 +337,7 @@ public final class ConfigurationReader {
         return Optional.ofNullable(values.get(nodeOption)).map(Value::text);
     }
 
-    private boolean isSet(NodeOption nodeOption) {
+    boolean isSet(NodeOption nodeOption) {
         return !value(nodeOption).text().equals(nodeOption.fallback());
     }
 

@@ -126,7 +126,10 @@ public final class Node implements AutoCloseable {
     }
 
     private static Egress egress(NodeConfiguration configuration) {
-        return new Egress(new Secrets(ClusterSetup.secretOf(configuration.data())));
+        return new Egress(
+                new Secrets(ClusterSetup.secretOf(configuration.data())),
+                configuration.egress().sourceLocations(),
+                configuration.egress().exportLocations());
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {

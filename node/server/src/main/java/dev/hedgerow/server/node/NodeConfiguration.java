@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.service.UseCases.Quotas;
 import java.net.InetSocketAddress;
@@ -30,7 +31,12 @@ public record NodeConfiguration(
         StoreSettings store,
         Quotas quotas,
         LogOptions logging,
-        ClusterOptions cluster) {
+        ClusterOptions cluster,
+        EgressSettings egress) {
+    /** What the node may reach outside itself. */
+    public record EgressSettings(
+            AllowedLocations sourceLocations, AllowedLocations exportLocations) {}
+
     /**
      * How the node joins a cluster.
      *

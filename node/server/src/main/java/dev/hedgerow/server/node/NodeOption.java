@@ -90,6 +90,32 @@ public enum NodeOption {
             "HOST or HOST:PORT, with commas",
             "The hosts from which `LOAD CSV` can download, for every token that can query a graph. A name with a private or loopback "
                     + "address needs that address in the list too."),
+    SOURCE_LOCATIONS(
+            "source-locations",
+            "none",
+            "directories and s3://BUCKET/PREFIX, with commas",
+            "Where sources can read files. No directory may contain `data`, or be inside of it."),
+    EXPORT_LOCATIONS(
+            "export-locations",
+            "none",
+            "directories and s3://BUCKET/PREFIX, with commas",
+            "Where the node can write [exports](exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+    S3_ENDPOINT(
+            "s3-endpoint",
+            "none",
+            "a URL",
+            "An S3-compatible server for these locations, instead of AWS."),
+    S3_REGION("s3-region", "us-east-1", "a region", "The region of the buckets."),
+    S3_ACCESS_KEY(
+            "s3-access-key",
+            "none",
+            "the id of a key",
+            "The access key for S3. Without it, the node uses AWS's variables, profile, or the role of its container or instance."),
+    S3_SECRET_KEY(
+            "s3-secret-key",
+            "none",
+            "a secret",
+            "The secret of `s3-access-key`. Set it in the environment or the file, because other users can see flags."),
     EMBEDDING_MODELS(
             "embedding-models",
             "none",
@@ -242,6 +268,11 @@ public enum NodeOption {
     /** Whether the flag has no value: {@code --insecure}. */
     boolean isFlag() {
         return this == INSECURE || this == UNSIGNED || this == TLS;
+    }
+
+    /** Whether its value is never shown. */
+    boolean isSecret() {
+        return this == JOIN_TOKEN || this == S3_SECRET_KEY;
     }
 
     static Optional<NodeOption> of(String key) {

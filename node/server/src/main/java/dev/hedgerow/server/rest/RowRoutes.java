@@ -1,8 +1,10 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Row.Mutate;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
@@ -17,6 +19,7 @@ import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
+import dev.hedgerow.server.rest.view.OperationViews;
 import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
@@ -52,6 +55,7 @@ final class RowRoutes {
                 Route.get("/v1/graphs/{graph}/nodes/{type}/{key}", this::node),
                 Route.get("/v1/graphs/{graph}/nodes/{type}/{key}/history", this::history),
                 Route.get("/v1/graphs/{graph}/export", this::export),
+                Route.post("/v1/graphs/{graph}/export", this::startExport),
                 Route.get("/v1/graphs/{graph}/diff", this::diff),
                 Route.get("/v1/graphs/{graph}/feed", this::feed));
     }
@@ -154,14 +158,61 @@ final class RowRoutes {
         return List.of((Object[]) call.parameter("key").split(",", -1));
     }
 
+    private Reply startExport(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(),
+                        AccessLevel.ADMINISTER,
+                        "export to a location");
+        Graph.StartExport body = call.body(Graph.StartExport.class);
+        var started =
+                restContext
+                        .useCases()
+                        .exports()
+                        .start(
+                                principal,
+                                RestContext.graph(call),
+                                body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN),
+                                Manifest.Format.parse(body.format().orElse("parquet")),
+                                body.to(),
+                                call.key());
+        return Reply.json(
+                202,
+                OperationViews.seen(restContext.useCases().operations().show(principal, started)));
+    }
+
+    private Reply archive(
+            Call call, Principal principal, RowUseCases.Pinned pinned, Manifest.Format format) {
+        var exports = restContext.useCases().exports();
+        String graph = RestContext.graph(call.allowQueryParameters("at", "format"));
+        return new Reply.Archive(
+                files ->
+                        exports.stream(
+                                principal,
+                                graph,
+                                pinned,
+                                format,
+                                (name, content) -> {
+                                    // an export ends when its token becomes invalid
+                                    var _ = restContext.authenticated(call);
+                                    files.accept(name, content);
+                                }),
+                Map.of("Hedgerow-Commit", pinned.commit().toString()));
+    }
+
     private Reply export(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("at", "numbers"));
+        Principal principal =
+                restContext.caller(call.allowQueryParameters("at", "numbers", "format"));
         var rows = restContext.useCases().rows();
         String graph = RestContext.graph(call);
         ViewAddress at = RestContext.at(call);
         // the header names the commit, because the head of the branch can change during the
         // export
         var pinned = rows.pin(principal, graph, at, true);
+        String format = call.given("format").orElse("jsonl");
+        if (!format.equals("jsonl")) {
+            return archive(call, principal, pinned, Manifest.Format.parse(format));
+        }
         return Reply.lines(
                         lines -> {
                             try (var writer =

@@ -499,12 +499,31 @@ paths:
       description: |
         Exports all nodes, then all edges, as one JSON row a line. `load` accepts the same format. The header
         `Hedgerow-Commit` has the commit. If the export fails, the last line is `{"problem": {…}}`.
-      parameters: [{$ref: "#/components/parameters/at"}, {$ref: "#/components/parameters/numbers"}]
+
+        Parquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or
+        `problem.json` if the export fails.
+      parameters:
+        - {$ref: "#/components/parameters/at"}
+        - {$ref: "#/components/parameters/numbers"}
+        - {name: format, in: query, description: "The format of the rows", schema: {type: string, enum: [jsonl, parquet, csv], default: jsonl}}
       responses:
         "200":
           description: The rows
           headers: {Hedgerow-Commit: {schema: {type: string}}}
-          content: {application/x-ndjson: {schema: {$ref: "#/components/schemas/Row"}}}
+          content:
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/Row"}}
+            application/zip: {schema: {type: string, format: binary}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [rows]
+      operationId: startExport
+      description: |
+        Starts an operation that writes a commit as Parquet or CSV to a location of the setting `export-locations`.
+        It needs the right to administer. Its output has `to`, `commit` and `rows`.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/StartExport"}}}}
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/query:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -3066,6 +3085,15 @@ components:
         memoryBytes: {type: integer, description: "The most memory for rows that one kept"}
         lastAt: {type: string, format: date-time}
         plan: {type: array, items: {$ref: "#/components/schemas/PlanStep"}}
+    StartExport:
+      description: "An export that the node writes."
+      type: object
+      required: [to]
+      properties:
+        to: {type: string, description: "An empty directory of the node, or `s3://BUCKET/PREFIX`, that its operator has allowed"}
+        at: {type: string, description: "A view; main by default"}
+        format: {type: string, description: "`parquet`, which is the default, or `csv`"}
+      additionalProperties: false
     Statistics:
       description: "The time to run the query, and from request to response."
       type: object

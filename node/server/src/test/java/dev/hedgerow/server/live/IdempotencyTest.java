@@ -307,6 +307,12 @@ class IdempotencyTest {
                 kept + "/erase",
                 Map.of("type", "Town", "key", List.of("V")),
                 Map.of("type", "Town", "key", List.of("W")));
+        put(
+                writes,
+                graph + "/export",
+                kept + "/export",
+                Map.of("to", server.files() + "/one"),
+                Map.of("to", server.files() + "/two"));
         put(writes, graph + "/undelete", gone + "/undelete", Map.of(), Map.of("name", "other"));
     }
 

@@ -13,6 +13,7 @@ import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.Node;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
@@ -140,10 +141,31 @@ final class LiveServer implements AutoCloseable {
      * @param founds whether it is the first node of a cluster
      */
     private record Mode(
-            ClusterOptions cluster, boolean founds, Optional<TlsOptions> tls, List<String> models) {
+            ClusterOptions cluster,
+            boolean founds,
+            Optional<TlsOptions> tls,
+            List<String> models,
+            List<String> flags) {
+        Mode(
+                ClusterOptions cluster,
+                boolean founds,
+                Optional<TlsOptions> tls,
+                List<String> models) {
+            this(cluster, founds, tls, models, List.of());
+        }
+
         Mode(ClusterOptions cluster, boolean founds, Optional<TlsOptions> tls) {
             this(cluster, founds, tls, List.of());
         }
+    }
+
+    /** A node that may reach what these flags allow. Other flags have no effect. */
+    static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags));
     }
 
     /** A node with embedding models, as in its setting. */
@@ -178,7 +200,8 @@ final class LiveServer implements AutoCloseable {
                                 Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                         quotas,
                         NodeConfiguration.LogOptions.DEFAULT,
-                        mode.cluster());
+                        mode.cluster(),
+                        egress(mode.flags()));
         var files = new NodeFiles(data, folder.resolve("home"));
         bodyMemory = limits.bodies().memoryMax();
         restContext =
@@ -215,6 +238,26 @@ final class LiveServer implements AutoCloseable {
             httpServer.close();
             throw e;
         }
+    }
+
+    private NodeConfiguration.EgressSettings egress(List<String> flags) throws IOException {
+        String files = Files.createDirectories(files()).toString();
+        var all =
+                new ArrayList<>(
+                        List.of(
+                                "--data",
+                                data.toString(),
+                                "--source-locations",
+                                files,
+                                "--export-locations",
+                                files));
+        all.addAll(flags);
+        return ConfigurationReader.read(all, Map.of()).egress();
+    }
+
+    /** A directory that sources and exports may use. */
+    Path files() {
+        return data.resolveSibling("allowed");
     }
 
     List<Route> routes() {

@@ -254,6 +254,9 @@ class OpenapiLiveTest {
             recorded("feed", server.get("/v1/graphs/tour/feed"));
             recorded("diff", server.get("/v1/graphs/tour/diff?from=" + written.text("commit")));
             recorded("export", server.get("/v1/graphs/tour/export"));
+            var to = Map.of("to", server.files() + "/tour");
+            server.ended(
+                    recorded("startExport", server.post("/v1/graphs/tour/export", to)).text("id"));
             var lines = Map.of("Content-Type", "application/x-ndjson");
             String row = "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n";
             String load = "/v1/graphs/tour/load?message=more";

@@ -72,6 +72,7 @@ final class Requests {
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
         bodies.put(graph + "/compact", "");
+        bodies.put(graph + "/export", Map.of("to", "not/absolute"));
         bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
         bodies.put(graph + "/undelete", Map.of());
         bodies.put("PUT /v1/graphs/{graph}/retention", Map.of("days", 9));

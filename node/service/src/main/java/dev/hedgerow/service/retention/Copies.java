@@ -27,6 +27,7 @@ public final class Copies {
     private static final String BACKUP = "backup";
     private static final String FORK = "fork";
     private static final String DUMP = "dump";
+    private static final String EXPORT = "export";
 
     /** Further copies of one kind are only counted. */
     private static final int LISTED_MAX = 20;
@@ -45,6 +46,7 @@ public final class Copies {
         sources.put(BACKUP, Copies::backups);
         sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
         sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
+        sources.put(EXPORT, (now, graph) -> recorded(now, graph, EXPORT));
         sources.put(
                 "deleted graph",
                 (now, graph) ->
@@ -76,6 +78,10 @@ public final class Copies {
     /** Records a fork. Its own forks and dumps are in its own reports. */
     public static void recordFork(Transaction tx, GraphId source, GraphId fork, String name) {
         record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
+    }
+
+    public static void recordExport(Transaction tx, GraphId source, String location) {
+        record(tx, source, EXPORT, "written to " + location);
     }
 
     public static void recordDump(Store store, GraphId source, String actor) {

@@ -1,0 +1,162 @@
+package dev.hedgerow.cli.export;
+
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.Export;
+import dev.hedgerow.exports.Manifest;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code export}. */
+@Command
+public final class ExportCommand {
+    /** Exported rows between two checks whether the output can be written. */
+    private static final int ROWS_PER_CHECK = 10_000;
+
+    private final Session session;
+
+    public ExportCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "export",
+            description = "Write every node and edge as JSONL, Parquet or CSV",
+            footer = {
+                "",
+                "Parquet and CSV have a directory for each type. The node writes to S3 itself.",
+                "",
+                "Examples:",
+                "  hedgerow export shop --to shop.jsonl",
+                "  hedgerow export shop@v1 --format parquet --to shop-v1",
+                "  hedgerow export shop --format parquet --to s3://lake/shop/monday"
+            })
+    int export(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
+            @Option(
+                            names = "--format",
+                            paramLabel = "jsonl|parquet|csv",
+                            defaultValue = "jsonl",
+                            description = "Default: jsonl")
+                    String format,
+            @Option(
+                            names = "--to",
+                            paramLabel = "PATH",
+                            description =
+                                    "A file for JSONL (default: the standard output); else an empty directory or s3://BUCKET/PREFIX")
+                    Optional<String> to,
+            @Option(names = "--on-node", description = "The directory is on the node's machine")
+                    boolean onNode)
+            throws IOException {
+        boolean isRemote = onNode || to.filter(place -> place.contains("://")).isPresent();
+        if (format.equals("jsonl")) {
+            if (isRemote) {
+                throw UsageErrors.of(
+                        "The node writes only tables: add --format parquet or --format csv");
+            }
+            return lines(graphAddress, to.map(Path::of));
+        }
+        Manifest.Format tables = Manifest.Format.parse(format);
+        String place =
+                to.orElseThrow(
+                        () -> UsageErrors.of("This format has many files: add --to DIRECTORY"));
+        if (isRemote) {
+            var request = new Graph.StartExport(place, graphAddress.at(), Optional.of(format));
+            return OperationCommands.watch(
+                    session, session.node().graph(graphAddress.graph()).startExport(request).id());
+        }
+        return session.answer(
+                download(session, graphAddress.graph(), graphAddress.at(), tables, Path.of(place)),
+                manifest ->
+                        session.print(
+                                "Exported %s of %s at %s to %s"
+                                        .formatted(
+                                                TextFormat.plural(manifest.rows(), "row"),
+                                                manifest.graph(),
+                                                manifest.commit(),
+                                                place)));
+    }
+
+    /** Downloads a view with a progress bar. */
+    public static Manifest download(
+            Session session,
+            String graph,
+            Optional<String> at,
+            Manifest.Format format,
+            Path folder) {
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            var _ =
+                    session.node()
+                            .graph(graph)
+                            .export(
+                                    at,
+                                    format.toString(),
+                                    folder,
+                                    bytes ->
+                                            bar.show(
+                                                    "exporting",
+                                                    bytes,
+                                                    0,
+                                                    TextFormat.bytes(bytes)));
+        }
+        return Manifest.read(folder);
+    }
+
+    private int lines(GraphAddress graphAddress, Optional<Path> file) throws IOException {
+        try (Export export = session.node().graph(graphAddress.graph()).export(graphAddress.at());
+                Writer target = target(file)) {
+            long rows = 0;
+            for (var row = export.next(); row.isPresent(); row = export.next()) {
+                target.write(row.orElseThrow());
+                target.write('\n');
+                rows++;
+                if (rows % ROWS_PER_CHECK == 0) {
+                    target.flush();
+                    session.terminal().check();
+                }
+            }
+            target.flush();
+            session.terminal().check();
+            session.terminal()
+                    .err()
+                    .printf(
+                            "Exported %s of %s at %s%n",
+                            TextFormat.plural(rows, "row"), graphAddress.graph(), export.commit());
+        } catch (IOException e) {
+            throw named(e, file);
+        }
+        return 0;
+    }
+
+    /** The reason alone, such as a full disk, does not name the file. */
+    private static IOException named(IOException exception, Optional<Path> file) {
+        return file.isEmpty() || exception instanceof FileSystemException
+                ? exception
+                : new IOException(
+                        "%s could not be written: %s"
+                                .formatted(file.orElseThrow(), exception.getMessage()),
+                        exception);
+    }
+
+    private Writer target(Optional<Path> file) throws IOException {
+        return file.isPresent()
+                ? Files.newBufferedWriter(file.orElseThrow())
+                : new BufferedWriter(
+                        new OutputStreamWriter(session.terminal().out(), StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.hedgerow.egress;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/**
+ * @param prefix empty, or with a slash at its end
+ */
+record BucketLocation(String bucket, String prefix, S3Service s3) implements Location {
+    private static final Pattern ADDRESS =
+            Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.+?))?/?");
+
+    static BucketLocation parse(String address, S3Service s3) {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches()) {
+            // the address is not quoted, because people put keys into it
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Expected s3://BUCKET/PREFIX with a valid name of a bucket, and without credentials");
+        }
+        return new BucketLocation(
+                parts.group(1),
+                parts.group(2) == null ? "" : AllowedLocations.relative(parts.group(2)) + "/",
+                s3);
+    }
+
+    boolean contains(BucketLocation other) {
+        return bucket.equals(other.bucket) && other.prefix.startsWith(prefix);
+    }
+
+    @Override
+    public List<Location.File> list() {
+        return call(
+                "list " + this,
+                client -> {
+                    var objects =
+                            client.listObjectsV2Paginator(
+                                            request -> request.bucket(bucket).prefix(prefix))
+                                    .contents();
+                    return AllowedLocations.listed(
+                            this,
+                            objects.stream()
+                                    .filter(object -> !object.key().endsWith("/"))
+                                    .map(this::describe));
+                });
+    }
+
+    private Location.File describe(S3Object object) {
+        return new Location.File(
+                object.key().substring(prefix.length()), object.size(), object.eTag());
+    }
+
+    @Override
+    public InputStream read(String name) {
+        String key = prefix + AllowedLocations.relative(name);
+        return call(
+                "read %s/%s".formatted(this, name),
+                client -> client.getObject(request -> request.bucket(bucket).key(key)));
+    }
+
+    @Override
+    public void write(String name, byte[] content) {
+        String key = prefix + AllowedLocations.relative(name);
+        var body =
+                RequestBody.fromContentProvider(
+                        () -> new ByteArrayInputStream(content),
+                        content.length,
+                        "application/octet-stream");
+        var _ =
+                call(
+                        "write %s/%s".formatted(this, name),
+                        client ->
+                                client.putObject(request -> request.bucket(bucket).key(key), body));
+    }
+
+    /** The messages of a server can quote the access key, so callers see only its error code. */
+    private <T> T call(String action, Function<S3Client, T> request) {
+        try {
+            return request.apply(s3.client());
+        } catch (AwsServiceException e) {
+            throw HedgerowException.of(
+                    e.statusCode() >= 500 || e.isThrottlingException()
+                            ? Failure.UNAVAILABLE
+                            : Failure.INPUT_OUTPUT,
+                    "Cannot %s: S3 answered %d %s. Check the bucket, and the node's s3 settings"
+                            .formatted(action, e.statusCode(), e.awsErrorDetails().errorCode()));
+        } catch (SdkException | UncheckedIOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.UNAVAILABLE,
+                    "Cannot %s: S3 does not answer, or the node has no credentials. Check the node's s3 settings"
+                            .formatted(action));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return ("s3://" + bucket + "/" + prefix).replaceFirst("/$", "");
+    }
+}

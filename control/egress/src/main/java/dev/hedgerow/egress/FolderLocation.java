@@ -1,0 +1,108 @@
+package dev.hedgerow.egress;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** A directory. Each access checks the real path again, because links can appear at any time. */
+record FolderLocation(Path folder, AllowedLocations allowed) implements Location {
+    @Override
+    public List<Location.File> list() {
+        Path root = allowed.require(folder);
+        if (!Files.exists(root)) {
+            return List.of();
+        }
+        if (!Files.isDirectory(root)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "%s is not a directory".formatted(this));
+        }
+        try (Stream<Path> paths = Files.walk(root)) {
+            return AllowedLocations.listed(
+                    this,
+                    paths.filter(path ->
+                                    Files.isRegularFile(path) && allowed.real(path).isPresent())
+                            .map(path -> describe(root, path)));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot list " + this);
+        } catch (UncheckedIOException e) {
+            throw HedgerowException.ofFile(
+                    Objects.requireNonNull(e.getCause()), "Cannot list " + this);
+        }
+    }
+
+    private static Location.File describe(Path root, Path path) {
+        try {
+            var file = Files.readAttributes(path, BasicFileAttributes.class);
+            return new Location.File(
+                    root.relativize(path).toString(),
+                    file.size(),
+                    file.lastModifiedTime() + " " + file.size());
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + path);
+        }
+    }
+
+    private Path resolve(String name) {
+        return allowed.require(folder.resolve(AllowedLocations.relative(name)));
+    }
+
+    @Override
+    public InputStream read(String name) {
+        Path file = resolve(name);
+        try {
+            if (!Files.isRegularFile(file)) {
+                throw new IOException("no such file");
+            }
+            return Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read %s/%s".formatted(this, name));
+        }
+    }
+
+    @Override
+    public void write(String name, byte[] content) {
+        Path file = resolve(name);
+        Path partial = file.resolveSibling("." + file.getFileName() + ".part");
+        try {
+            Path parent = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+            try {
+                Files.deleteIfExists(partial);
+                Files.write(partial, content, StandardOpenOption.CREATE_NEW);
+                sync(partial);
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+            for (Path each = parent;
+                    each != null && allowed.real(each).isPresent();
+                    each = each.getParent()) {
+                sync(each);
+            }
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot write %s/%s".formatted(this, name));
+        }
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (var channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.hedgerow.egress;
+
+import java.io.InputStream;
+import java.util.List;
+
+/**
+ * A directory, or a prefix of a bucket, that the operator has allowed. Names are relative to it,
+ * with {@code /} between their parts. Methods fail with INPUT_OUTPUT, DISK_FULL, or UNAVAILABLE if
+ * a retry can help. {@code toString} is its canonical address. Thread-safe.
+ */
+public interface Location {
+    /** The most files of a listing. */
+    int FILES_MAX = 100_000;
+
+    /**
+     * @param version changes with the content: an ETag, or the time and size of a file
+     */
+    record File(String name, long bytes, String version) {}
+
+    /**
+     * The files at any depth, ordered by name; none if the directory does not exist.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException LIMIT_EXCEEDED above {@link #FILES_MAX}
+     */
+    List<File> list();
+
+    /** The caller closes the stream. */
+    InputStream read(String name);
+
+    /** Creates or replaces a file, atomically and durably. */
+    void write(String name, byte[] content);
+}

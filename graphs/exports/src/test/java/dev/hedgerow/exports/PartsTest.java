@@ -1,0 +1,90 @@
+package dev.hedgerow.exports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Large types and awkward names. The tests of {@code graph} cover the values. */
+class PartsTest {
+    private static final int ROWS = 40_000;
+
+    @TempDir Path folder;
+
+    private void save(String name, byte[] content) {
+        try {
+            Files.createDirectories(folder.resolve(name).resolveSibling(""));
+            Files.write(folder.resolve(name), content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Manifest large(Manifest.Format format, long memory) {
+        Schema schema = Schemas.parse("s", "node T { id: I64 @key  text: String }");
+        return new ExportWriter(format, this::save, _ -> {}, ResourceAccount.upTo(memory))
+                .write(
+                        "g",
+                        "c",
+                        schema,
+                        (_, _, sink) -> {
+                            byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
+                            for (int i = 0; i < ROWS; i++) {
+                                sink.number(0, i);
+                                sink.text(1, text, 0, text.length);
+                                sink.endRow();
+                            }
+                        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void largeTypeIsSplitAndAWrongPartIsNoticed(Manifest.Format format) throws IOException {
+        assertThat(large(format, 70 << 20).tables().getFirst().parts()).isEqualTo(2);
+        Path rows = folder.resolve("rows");
+        ExportReader.convert(folder, rows);
+        try (var lines = Files.lines(rows)) {
+            assertThat(lines.distinct().count()).isEqualTo(ROWS);
+        }
+
+        save(
+                format.part("nodes/T", 0),
+                Files.readAllBytes(folder.resolve(format.part("nodes/T", 1))));
+        assertThatThrownBy(() -> ExportReader.convert(folder, rows))
+                .hasMessageContaining("expected 40000 rows");
+    }
+
+    @Test
+    void exportWithoutMemoryLeavesNoManifest() {
+        assertThatThrownBy(() -> large(Manifest.Format.PARQUET, 1 << 20))
+                .hasMessageContaining("of memory");
+        assertThatThrownBy(() -> ExportReader.convert(folder, folder.resolve("rows")))
+                .hasMessageContaining("not a complete export");
+    }
+
+    @Test
+    void namesOfDirectoriesAndColumnsDoNotCollide() {
+        Schema schema =
+                Schemas.parse(
+                        "s",
+                        "node `A/B` { k: I64 @key  ID: I64 } node A_B { id: I64 @key } edge E: A_B -> A_B { src: I64 }");
+        Manifest manifest =
+                new ExportWriter(
+                                Manifest.Format.CSV, this::save, _ -> {}, ResourceAccount.UNLIMITED)
+                        .write("g", "c", schema, (_, _, _) -> {});
+        assertThat(manifest.tables())
+                .extracting(table -> table.folder() + table.ids())
+                .containsExactly("nodes/A_B[_id]", "nodes/A_B-2[id]", "edges/E[_src, dst]");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.hedgerow.exports;
+
+import org.jspecify.annotations.NullMarked;
