@@ -79,6 +79,8 @@
     <dep.ratis>3.3.0</dep.ratis>
     <dep.ratis-thirdparty>1.1.0</dep.ratis-thirdparty>
     <dep.rocksdb>11.8.1</dep.rocksdb>
+    <dep.cron-utils>9.2.1</dep.cron-utils>
+    <dep.standardwebhooks>1.3.0</dep.standardwebhooks>
     <dep.slf4j>2.0.17</dep.slf4j>
   </properties>
 
@@ -95,6 +97,8 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${dep.archunit}</version></dependency>
       <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${dep.jacoco}</version><classifier>runtime</classifier></dependency>
       <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${dep.jacoco}</version><classifier>nodeps</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${dep.cron-utils}</version></dependency>
+      <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${dep.standardwebhooks}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${dep.errorprone}</version></dependency>

@@ -54,6 +54,8 @@ class Node:
                     self.data,
                     "--port",
                     str(self.port),
+                    "--webhook-hosts",
+                    "127.0.0.1:1",
                     "--bolt-port",
                     "off",
                     *self.flags,

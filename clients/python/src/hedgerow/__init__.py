@@ -6,6 +6,7 @@
 3376
 """
 
+from .automation import Lock, Schedule, Task, Webhook
 from .client import Client, connect
 from .errors import (
     AccessError,
@@ -74,6 +75,7 @@ __all__ = [
     "Import",
     "InvalidDataError",
     "InvalidRequestError",
+    "Lock",
     "MergeConflictError",
     "MergePreview",
     "Node",
@@ -92,14 +94,17 @@ __all__ = [
     "ResultStream",
     "Review",
     "Row",
+    "Schedule",
     "Schema",
     "SchemaPlan",
     "SchemaStep",
     "SearchResult",
     "StoredQuery",
     "Tag",
+    "Task",
     "Token",
     "UnavailableError",
     "Violation",
+    "Webhook",
     "connect",
 ]

@@ -66,6 +66,7 @@ class Call:
     accept: str = "application/json"
     key: str | None = None
     content: IO[bytes] | None = None
+    lock_token: str | None = field(default=None, repr=False)
 
 
 def new_key() -> str:
@@ -187,6 +188,8 @@ class Transport:
         headers = {"Accept": call.accept}
         if call.key is not None:
             headers["Idempotency-Key"] = call.key
+        if call.lock_token is not None:
+            headers["X-Materialization-Lock-Token"] = call.lock_token
         files = []
         for name, content in call.files:
             content.seek(0)

@@ -15,6 +15,7 @@ from ._address import find
 from ._frames import Frame, write_records
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
+from .automation import Task, Webhooks
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .graph import Graph, schema_text
 from .models import DeletedGraph, GraphInfo, Import, Token
@@ -180,6 +181,18 @@ class Client:
             self._transport, path("operations"), "operations", limit, graph=graph, state=state
         )
         return [operation_of(self._transport, each) for each in found]
+
+    def start(self, *tasks: Task, key: str | None = None) -> list[Operation]:
+        """Queues all tasks or none, and returns their operations in the same order."""
+        body = {"tasks": [each._json() for each in tasks]}
+        call = Call("POST", path("operations"), body=body, key=key or new_key())
+        started = self._transport.json(call)["operations"]
+        return [operation_of(self._transport, each) for each in started]
+
+    @property
+    def webhooks(self) -> Webhooks:
+        """The receivers of events."""
+        return Webhooks(self._transport)
 
     def operation(self, id: str) -> Operation:
         """An operation by its id."""

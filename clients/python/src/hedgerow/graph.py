@@ -6,7 +6,7 @@ import os
 import tempfile
 from collections.abc import Iterable, Mapping
 from contextlib import ExitStack, suppress
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import IO, Any, Literal, TypeAlias
 
@@ -15,6 +15,7 @@ import httpx
 from ._frames import Frame, write_rows
 from ._json import build
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
+from .automation import Lock, Schedules
 from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
@@ -555,24 +556,41 @@ class Graph:
         branch: str = "main",
         reason: str | None = None,
         key: str | None = None,
+        lock_token: str | None = None,
     ) -> Release:
         """Pins a commit, by default the newest one. Readers see it until the next change.
 
         If a check of the branch fails, this needs a ``reason`` and the right to administer.
         """
-        return self._release("promote", branch, key, commit=commit, reason=reason)
+        return self._release("promote", branch, key, lock_token, commit=commit, reason=reason)
 
-    def rollback(self, *, branch: str = "main", key: str | None = None) -> Release:
+    def rollback(
+        self, *, branch: str = "main", key: str | None = None, lock_token: str | None = None
+    ) -> Release:
         """Returns readers to the release before."""
-        return self._release("rollback", branch, key)
+        return self._release("rollback", branch, key, lock_token)
 
-    def follow(self, *, branch: str = "main", key: str | None = None) -> Release:
+    def follow(
+        self, *, branch: str = "main", key: str | None = None, lock_token: str | None = None
+    ) -> Release:
         """Lets readers see the newest commit again."""
-        return self._release("follow", branch, key)
+        return self._release("follow", branch, key, lock_token)
 
-    def _release(self, action: str, branch: str, key: str | None, **given: str | None) -> Release:
+    def _release(
+        self, action: str, branch: str, key: str | None, token: str | None, **given: str | None
+    ) -> Release:
         body = {"action": action, "branch": branch, **{k: v for k, v in given.items() if v}}
-        return build(Release, self._post("release", body, key or new_key()))
+        call = Call("POST", self._path("release"), body=body, key=key or new_key(), lock_token=token)
+        return build(Release, self._transport.json(call))
+
+    def lock(self, holder: str, lease: timedelta = timedelta(minutes=5)) -> Lock:
+        """Takes the materialization lock. Then releases change only with its ``lock_token``."""
+        return Lock(self._transport, self.name, holder, lease)
+
+    @property
+    def schedules(self) -> Schedules:
+        """The actions that run regularly."""
+        return Schedules(self._transport, self.name)
 
     def warm(self, *, key: str | None = None) -> Operation:
         """Reads the graph into memory, so that the first query does not have to."""

@@ -142,6 +142,15 @@ await step("a schema change shows its plan with the rows that prevent it", async
     await page.getByRole("listitem").filter({ hasText: "done" }).first().waitFor();
 });
 
+await step("a schedule of a graph can be paused", async () => {
+    await api("PUT", "/v1/graphs/supply/schedules/leap", { action: "warm", cron: "0 3 29 2 *" });
+    await page.goto(link("/operations"));
+    await page.getByRole("main").getByRole("combobox", { name: "Graph" }).selectOption("supply");
+    const schedules = page.getByRole("region", { name: "Schedules" });
+    await schedules.getByRole("button", { name: "Pause" }).click();
+    await schedules.getByRole("cell", { name: "paused" }).waitFor();
+});
+
 await step("every view is accessible in both themes and fits a phone", async () => {
     const views = {
         graphs: ["/", "supply"],

@@ -62,6 +62,7 @@ export interface Branch {
     last?: Commit;
     /** What the caller may do */
     may: ("write" | "merge")[];
+    lastOperation?: Operation;
 }
 
 /** A page of branches. `next` is the position of the next page, empty on the last one. */
@@ -750,6 +751,7 @@ export interface Instance {
     heartbeatAt?: string;
     epoch: number;
     volumes: string[];
+    lastOperation?: Operation;
 }
 
 /** A page of instances. `next` is the position of the next page, empty on the last one. */
@@ -1013,8 +1015,14 @@ export interface Operation {
     endedAt?: string;
     steps: Step[];
     progress?: Progress;
-    /** The earlier operations on its targets for which it waits */
+    /** The earlier operations for which it waits now */
     blockedBy: Blocker[];
+    /** Operations that must end before it starts */
+    runsAfter: string[];
+    /** Operations that must succeed before it starts */
+    dependsOn: string[];
+    /** Whether it runs as part of a request, like a load; then it cannot be retried */
+    attached: boolean;
 }
 
 /** The reason of a failure, and the step in which it happened. */
@@ -1186,6 +1194,27 @@ export interface ProposedTableReference {
     rows: number;
     /** The number of values that have a node in the files or in the graph */
     matches: number;
+}
+
+/** A request to run an action regularly, with either an interval or a cron expression. */
+export interface PutSchedule {
+    action: string;
+    branch?: string;
+    everyMs?: number;
+    /** Minute, hour, day, month and weekday, as in crontab */
+    cron?: string;
+    /** Of `cron`; default: UTC */
+    zone?: string;
+}
+
+/** A request to post events to a URL. */
+export interface PutWebhook {
+    url: string;
+    events: ("operation.failed" | "source.failed" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
+    /** Default: all graphs; `branch.committed` needs one */
+    graph?: string;
+    /** For `branch.committed`; default: `main` */
+    branch?: string;
 }
 
 /** A Cypher query. One that changes the graph makes one commit. */
@@ -1570,6 +1599,29 @@ export interface SaveGraphQuery {
     description?: string;
 }
 
+/** An action that runs regularly. */
+export interface Schedule {
+    graph: string;
+    name: string;
+    action: string;
+    branch?: string;
+    everyMs?: number;
+    cron?: string;
+    zone?: string;
+    paused: boolean;
+    /** Absent while it is paused */
+    nextAt?: string;
+    /** Consecutive ones; ten pause it */
+    failures: number;
+    actor: string;
+    lastOperation?: Operation;
+}
+
+/** The schedules of a graph. */
+export interface Schedules {
+    schedules: Schedule[];
+}
+
 /** A graph's schema at a commit. */
 export interface Schema {
     graph: string;
@@ -1738,6 +1790,11 @@ export interface StartExport {
     format?: string;
 }
 
+/** Tasks that are queued together, or not at all. */
+export interface StartOperations {
+    tasks: Task[];
+}
+
 /** The time to run the query, and from request to response. */
 export interface Statistics {
     rows: number;
@@ -1780,6 +1837,21 @@ export interface Target {
     mode: "exclusive" | "shared";
     /** The name of the graph, while it exists */
     name?: string;
+}
+
+/** An action that runs as an operation. */
+export interface Task {
+    /** By which other tasks of the request refer to it; default: the action */
+    name?: string;
+    action: string;
+    graph: string;
+    branch?: string;
+    /** Tasks, or ids of operations, that must end first */
+    runsAfter?: string[];
+    /** Tasks, or ids of operations, that must succeed first */
+    dependsOn?: string[];
+    /** How long it waits for these before it fails */
+    maxWaitMs?: number;
 }
 
 /** An access token. */
@@ -1861,6 +1933,25 @@ export interface Volume {
 export interface VolumePage {
     volumes: Volume[];
     next?: string;
+}
+
+/** A receiver of events. */
+export interface Webhook {
+    name: string;
+    /** Scheme, host and port of its URL, whose rest can be a credential */
+    origin: string;
+    events: string[];
+    graph?: string;
+    branch?: string;
+    /** Verifies signatures; only the response that creates it has it */
+    secret?: string;
+    /** The newest delivery */
+    lastOperation?: Operation;
+}
+
+/** The webhooks of a tenant. */
+export interface Webhooks {
+    webhooks: Webhook[];
 }
 
 /** The result of a write: its commit and the changed rows. */

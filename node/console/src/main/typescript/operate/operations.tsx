@@ -7,6 +7,7 @@ import { count, milliseconds, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Segments, Time, type Tone } from "../base/parts";
 import { go } from "../base/place";
 import { Page } from "../frame";
+import { Schedules, Webhooks } from "./automation";
 import { useAction, useOperation } from "./data";
 
 const OPERATIONS = 100;
@@ -29,7 +30,7 @@ interface Span {
 }
 
 /** The steps of an operation with their times. The first part is the time before its start. */
-function spans({ createdAt, startedAt, endedAt, steps = [], failure }: Operation): Span[] {
+function spans({ kind, attached, createdAt, startedAt, endedAt, steps = [], failure }: Operation): Span[] {
     const created = Date.parse(createdAt);
     const end = endedAt ? Date.parse(endedAt) : Date.now();
     const started = startedAt ? Date.parse(startedAt) : end;
@@ -40,7 +41,9 @@ function spans({ createdAt, startedAt, endedAt, steps = [], failure }: Operation
         last = step.endedAt ? Date.parse(step.endedAt) : end;
         all.push({ name: step.name, state: step.state, from, to: last });
     }
-    if (failure && !steps.some((each) => each.name === failure.step)) {
+    if (attached) {
+        all.push({ name: kind, state: failure ? "failed" : endedAt ? "done" : "running", from: started, to: end });
+    } else if (failure && !steps.some((each) => each.name === failure.step)) {
         all.push({ name: failure.step ?? "failed", state: "failed", from: last, to: end });
     }
     return all.filter(({ name, from, to }) => name !== "waited" || to > from);
@@ -84,7 +87,8 @@ function Actions({ operation }: { operation: Operation }) {
     return (
         <div className="operation-actions">
             {operation.endedAt ? (
-                operation.state !== "succeeded" && (
+                operation.state !== "succeeded" &&
+                !operation.attached && (
                     <>
                         <Button small disabled={busy} onClick={() => void retry()}>
                             <RotateCcw /> Retry
@@ -208,6 +212,8 @@ export function OperationsView({ id }: { id: string | undefined }) {
                 />
             }
         >
+            {graph && <Schedules graph={graph} />}
+            <Webhooks graph={graph} />
             {id && (
                 <Loaded of={chosen} lines={2}>
                     {(operation) => (
@@ -223,7 +229,7 @@ export function OperationsView({ id }: { id: string | undefined }) {
                         <p className="lead">
                             {selected === "in-flight"
                                 ? "Nothing runs or waits."
-                                : "No operation has run yet. Schema changes and deletions appear here. Loads and imports are commits: see the history of their graph."}
+                                : "No operation has run yet. Loads, large merges, promotions, schema changes and deletions appear here."}
                         </p>
                     ) : (
                         <div className="list">

@@ -117,7 +117,7 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
 }
 
 function BranchItem(options: { graph: string; branch: Branch; branches: Branch[] }) {
-    const { name, parent, ahead, behind, last, protected: isProtected } = options.branch;
+    const { name, parent, ahead, behind, last, lastOperation, protected: isProtected } = options.branch;
     const [open, setOpen] = useState(false);
     return (
         <details className="version" open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -129,6 +129,8 @@ function BranchItem(options: { graph: string; branch: Branch; branches: Branch[]
                             <Lock /> protected
                         </Chip>
                     )}
+                    {lastOperation?.state === "failed" && <Chip tone="bad">{lastOperation.kind} failed</Chip>}
+                    {lastOperation && !lastOperation.endedAt && <Chip tone="info">{lastOperation.kind} runs</Chip>}
                     {ahead > 0 && <Chip tone="info">{`${count(ahead)} ahead`}</Chip>}
                     {behind > 0 && <Chip tone="warn">{`${count(behind)} behind ${parent}`}</Chip>}
                     {parent && ahead === 0 && behind === 0 && <Chip>same as {parent}</Chip>}

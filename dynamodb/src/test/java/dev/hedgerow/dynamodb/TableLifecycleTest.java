@@ -149,9 +149,21 @@ final class TableLifecycleTest {
     void maintenanceIsScheduled() {
         testTables.tables().scheduleMaintenance();
         var schedules = new Schedules(testTables.operations());
-        assertThat(schedules.find(TableMaintenanceJob.KIND).orElseThrow().plan().every())
+        assertThat(
+                        schedules
+                                .find(TableMaintenanceJob.KIND)
+                                .orElseThrow()
+                                .plan()
+                                .every()
+                                .orElseThrow())
                 .isEqualTo(Duration.ofMinutes(1));
-        assertThat(schedules.find(TableStatisticsJob.KIND).orElseThrow().plan().every())
+        assertThat(
+                        schedules
+                                .find(TableStatisticsJob.KIND)
+                                .orElseThrow()
+                                .plan()
+                                .every()
+                                .orElseThrow())
                 .isEqualTo(Duration.ofHours(1));
     }
 

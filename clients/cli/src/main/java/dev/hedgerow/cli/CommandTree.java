@@ -9,6 +9,9 @@ import dev.hedgerow.cli.admin.LauncherCommands;
 import dev.hedgerow.cli.admin.PlacementCommands;
 import dev.hedgerow.cli.admin.VolumeCommands;
 import dev.hedgerow.cli.agent.McpCommand;
+import dev.hedgerow.cli.automation.LockCommands;
+import dev.hedgerow.cli.automation.ScheduleCommands;
+import dev.hedgerow.cli.automation.WebhookCommands;
 import dev.hedgerow.cli.command.BranchCommands;
 import dev.hedgerow.cli.command.CheckCommands;
 import dev.hedgerow.cli.command.CompletionCommands;
@@ -109,11 +112,13 @@ final class CommandTree {
             case "import" -> new ImportCommand(session);
             case "instance" -> new InstanceCommands(session);
             case "key" -> new KeyCommands(session);
+            case "lock" -> new LockCommands(session);
             case "mcp" -> new McpCommand(session);
             case "operation" -> new OperationCommands(session);
             case "placement" -> new PlacementCommands(session);
             case "release" -> new ReleaseCommands(session);
             case "review" -> new ReviewCommands(session);
+            case "schedule" -> new ScheduleCommands(session);
             case "schema" -> new SchemaCommands(session);
             case "search" -> new SearchCommand(session);
             case "status", "version" -> new NodeCommands(session);
@@ -123,6 +128,7 @@ final class CommandTree {
             case "token" -> new TokenCommands(session);
             case "use" -> new UseCommands(session);
             case "volume" -> new VolumeCommands(session);
+            case "webhook" -> new WebhookCommands(session);
             default -> throw new IllegalArgumentException("no class implements " + name);
         };
     }

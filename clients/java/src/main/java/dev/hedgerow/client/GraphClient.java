@@ -33,8 +33,14 @@ public final class GraphClient {
 
     private final Transport transport;
     private final String graph;
+    private final Optional<String> lockToken;
 
     GraphClient(Transport transport, String graph) {
+        this(transport, graph, Optional.empty());
+    }
+
+    private GraphClient(Transport transport, String graph, Optional<String> lockToken) {
+        this.lockToken = lockToken;
         this.transport = transport;
         this.graph = graph;
     }
@@ -423,7 +429,18 @@ public final class GraphClient {
     private Release release(
             String action, String branch, Optional<String> commit, Optional<String> reason) {
         var body = new Release.ChangeRelease(action, Optional.of(branch), commit, reason);
-        return transport.post(path("/release"), body, null, Release.class);
+        return transport.write(
+                Transport.posting(GraphLock.request(transport, path("/release"), lockToken), body),
+                Release.class);
+    }
+
+    public GraphLock lock() {
+        return new GraphLock(transport, path("/lock"));
+    }
+
+    /** This graph for the holder of its materialization lock, who alone changes releases. */
+    public GraphClient withLockToken(String token) {
+        return new GraphClient(transport, graph, Optional.of(token));
     }
 
     private String path(String rest) {

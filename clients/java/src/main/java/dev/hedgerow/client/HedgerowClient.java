@@ -54,6 +54,11 @@ public final class HedgerowClient {
         return new Operations(transport, environment);
     }
 
+    /** Schedules and webhooks. */
+    public Automations automations() {
+        return new Automations(transport);
+    }
+
     /** Instances, volumes and placements. */
     public Fleet fleet() {
         return new Fleet(transport);

@@ -1,5 +1,6 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.client.http.Events;
 import dev.hedgerow.client.http.Paths;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -52,6 +54,17 @@ public final class Operations {
             next = page.next();
         } while (next.isPresent() && found.size() < requested);
         return new Operation.Page(found, next);
+    }
+
+    /** Queues all tasks or none, and returns their operations in the same order. */
+    public List<Operation> start(List<Automation.Task> tasks) {
+        return transport
+                .post(
+                        "/v1/operations",
+                        new Automation.StartOperations(tasks),
+                        null,
+                        Operation.Page.class)
+                .operations();
     }
 
     public Operation show(String id) {

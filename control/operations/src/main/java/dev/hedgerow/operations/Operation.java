@@ -69,6 +69,7 @@ public record Operation(
      * @param deadline the operation does not start afterwards, and a running one stops at its next
      *     step
      * @param retention how long the operation is kept after its end
+     * @param attached whether it runs on the thread of a request; see {@link AttachedOperation}
      */
     public record Work(
             String kind,
@@ -77,7 +78,8 @@ public record Operation(
             List<QueuePosition> places,
             Priority lane,
             Instant deadline,
-            Duration retention) {
+            Duration retention,
+            boolean attached) {
         public Work {
             places = List.copyOf(places);
         }

@@ -17,6 +17,7 @@ import dev.hedgerow.operations.record.OperationsContext;
 import dev.hedgerow.operations.record.RecordEraser;
 import dev.hedgerow.operations.record.Records;
 import dev.hedgerow.operations.record.Types;
+import dev.hedgerow.operations.runner.AttachedRuns;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -42,6 +44,7 @@ public final class Operations {
     private final OperationsContext operationsContext;
     private final Enqueue enqueue;
     private final Cancellation cancellation;
+    private volatile Optional<AttachedRuns> attachedRuns = Optional.empty();
 
     public Operations(Store store, Environment environment) {
         this.operationsContext = OperationsContext.of(store, environment);
@@ -57,6 +60,29 @@ public final class Operations {
 
     Enqueue enqueue() {
         return enqueue;
+    }
+
+    void runAttachedBy(AttachedRuns runs) {
+        attachedRuns = Optional.of(runs);
+    }
+
+    /**
+     * Starts an operation that the calling thread runs. The runner of this node must have started.
+     *
+     * @throws HedgerowException LOCKED if other operations exclude it for 30 seconds
+     */
+    public AttachedOperation attach(
+            String kind, Object request, List<Target> targets, Origin origin) {
+        return attachedRuns
+                .orElseThrow()
+                .start(tx -> enqueue.attach(tx, kind, request, targets, origin));
+    }
+
+    /**
+     * Calls the listener in each transaction of this node in which an operation fails or expires.
+     */
+    public void onFailure(BiConsumer<Transaction, Operation> listener) {
+        operationsContext.endings().onFailure(listener);
     }
 
     /**
@@ -89,6 +115,12 @@ public final class Operations {
                     Failure.WRONG_STATE,
                     "The operation %s is %s: only one that ended without success can run again"
                             .formatted(id, earlier.state().name().toLowerCase(Locale.ROOT)));
+        }
+        if (earlier.work().attached()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The operation %s ran as part of a request; send that request again"
+                            .formatted(id));
         }
         return enqueue.repeat(transaction, earlier, origin);
     }

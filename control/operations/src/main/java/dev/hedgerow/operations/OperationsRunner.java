@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.operations.record.Limits;
 import dev.hedgerow.operations.record.OperationsContext;
 import dev.hedgerow.operations.record.Types;
+import dev.hedgerow.operations.runner.AttachedRuns;
 import dev.hedgerow.operations.runner.Claims;
 import dev.hedgerow.operations.runner.DispatchLoop;
 import dev.hedgerow.operations.runner.DueSchedules;
@@ -78,6 +79,7 @@ public final class OperationsRunner {
                         new Timers(operationsContext),
                         new DueSchedules(operationsContext, operations.enqueue(), types));
         workerPool = members;
+        operations.runAttachedBy(new AttachedRuns(operationsContext, members, claims));
         dispatchLoop = dispatcher;
         members.begin(workers);
         Threads threads = operationsContext.environment().threads();

@@ -34,7 +34,8 @@ public final class Schedules {
         return operationsContext.store().transact(tx -> put(tx, name, type, request, plan, origin));
     }
 
-    private <Q> Schedule put(
+    /** The same, in the caller's transaction. */
+    public <Q> Schedule put(
             Transaction transaction,
             String name,
             OperationType<Q> type,
@@ -45,10 +46,10 @@ public final class Schedules {
         String json =
                 Limits.sized(
                         type.kind() + " request", Json.write(request), Limits.REQUEST_CHARS_MAX);
-        var keyless =
-                new Origin(origin.actor(), origin.tenant(), Optional.empty(), Optional.empty());
+        var keyless = Origin.of(origin.actor(), origin.tenant());
         var job = new Schedule.Job(type.kind(), type.version(), json, keyless);
-        Instant first = operationsContext.records().now().plus(plan.every());
+        Instant now = operationsContext.records().now();
+        Instant first = plan.next(now, now);
         var start = new Schedule.ScheduleState(first, false, 0, Optional.empty());
         Schedule.ScheduleState scheduleState =
                 ScheduleRows.find(transaction, name)
@@ -60,6 +61,7 @@ public final class Schedules {
     private static Schedule.ScheduleState continued(
             Schedule before, Schedule.Plan plan, Instant first) {
         return before.plan().every().equals(plan.every())
+                        && before.plan().cron().equals(plan.cron())
                 ? before.course()
                 : before.course().at(first);
     }
@@ -86,6 +88,24 @@ public final class Schedules {
         }
     }
 
+    /** The schedules whose names begin with the group and a slash, ordered by name. */
+    public List<Schedule> group(Reader reader, String group) {
+        var range =
+                new KeyRange(Keys.schedule(group + '/'), Keys.schedule(group + (char) ('/' + 1)));
+        return reader.scan(range, Page.Request.LIMIT_MAX, Direction.ASCENDING).stream()
+                .map(ScheduleRows::decode)
+                .toList();
+    }
+
+    public void pauseGroup(Transaction tx, String group) {
+        group(tx, group)
+                .forEach(each -> ScheduleRows.save(tx, each.with(each.course().paused(true))));
+    }
+
+    public void removeGroup(Transaction tx, String group) {
+        group(tx, group).forEach(each -> ScheduleRows.delete(tx, each));
+    }
+
     /** Suspends the runs until {@link #resume}. Fails with NOT_FOUND. */
     public Schedule pause(String name) {
         return change(name, schedule -> schedule.with(schedule.course().paused(true)));
@@ -96,7 +116,8 @@ public final class Schedules {
         return change(
                 name,
                 schedule -> {
-                    Instant next = operationsContext.records().now().plus(schedule.plan().every());
+                    Instant now = operationsContext.records().now();
+                    Instant next = schedule.plan().next(now, now);
                     return schedule.with(schedule.course().paused(false).at(next));
                 });
     }

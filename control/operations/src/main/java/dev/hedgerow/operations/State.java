@@ -5,7 +5,9 @@ import java.util.Set;
 
 /** The states of an operation and their transitions. */
 public enum State {
-    /** Waits for an earlier operation on one of its targets, or for a time. */
+    /**
+     * Waits for an earlier operation on one of its targets, for its prerequisites, or for a time.
+     */
     WAITING,
     /** Can be claimed. */
     READY,
@@ -19,7 +21,7 @@ public enum State {
     /** The possible next states; none if the operation has ended. */
     public Set<State> next() {
         return switch (this) {
-            case WAITING -> EnumSet.of(READY, CANCELLED, EXPIRED);
+            case WAITING -> EnumSet.of(READY, FAILED, CANCELLED, EXPIRED);
             case READY -> EnumSet.of(RUNNING, CANCELLED, EXPIRED);
             case RUNNING -> EnumSet.complementOf(EnumSet.of(RUNNING));
             case SUCCEEDED, FAILED, CANCELLED, EXPIRED -> EnumSet.noneOf(State.class);

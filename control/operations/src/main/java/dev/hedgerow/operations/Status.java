@@ -8,7 +8,8 @@ public sealed interface Status {
     State state();
 
     /**
-     * @param until the earliest start; absent if the operation waits only for earlier operations
+     * @param until the end of a back-off, or the next check of the prerequisites; absent if the
+     *     operation waits only for earlier operations
      */
     record Waiting(Optional<Instant> until) implements Status {
         @Override

@@ -21,7 +21,7 @@
  *  (3, operation, step)                      a recorded step with its result, JSON
  *  (4, target kind, id, mode, place, operation)   operations not ended yet; mode 0 exclusive, 1 shared
  *  (5, target kind, id, place, operation)    all operations of the target
- *  (6, rank in ms, operation)                ready, to be claimed in this order
+ *  (6, tenant, rank in ms, operation)        ready, to be claimed in this order
  *  (7, time in ms, operation)                timers: end of back-off, deadline, retention
  *  (8, time in ms, schedule)                 the next run of a schedule
  *  (9, operation)                            the lease: (instance, incarnation, epoch); renewed by
@@ -31,6 +31,7 @@
  *  (12, schedule)                            a schedule, JSON
  *  (13, tenant, operation)                   all operations of the tenant
  *  (14, tenant, operation)                   operations of the tenant that have not ended
+ *  (15, prerequisite, operation)             operations that wait for the outcome of another one
  * </pre>
  *
  * <h2>Locking</h2>

@@ -49,8 +49,10 @@ class RecordTest {
                         List.of(new Operation.QueuePosition(Target.shared("graph", "gr_1"), 12)),
                         Priority.INTERACTIVE,
                         NOW.plusSeconds(5),
-                        Duration.ofDays(2)),
-                new Origin("alice", "default", Optional.of("key"), Optional.of(ID)),
+                        Duration.ofDays(2),
+                        false),
+                new Origin(
+                        "alice", "default", Optional.of("key"), Optional.of(ID), Optional.empty()),
                 NOW,
                 new Operation.Journal(2, 7, 1, 3, 19, Optional.of(NOW), Optional.of(FAULT)),
                 Optional.of(new Operation.CancelRequest("bob", NOW)),

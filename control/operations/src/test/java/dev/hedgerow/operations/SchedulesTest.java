@@ -8,7 +8,9 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -133,5 +135,50 @@ class SchedulesTest {
             assertThatThrownBy(() -> fixture.schedules.pause("sensor"))
                     .hasMessageContaining("'sensor'");
         });
+    }
+
+    @Test
+    void cronRunsAtItsMinutes() {
+        Fixture.play(
+                2,
+                fixture -> {
+                    fixture.runner(QUICK);
+                    var plan =
+                            new Schedule.Plan(
+                                    Optional.empty(),
+                                    Optional.of(new Schedule.Cron("*/2 * * * *", "UTC")),
+                                    Schedule.Overlap.SKIP,
+                                    3);
+                    Instant first =
+                            fixture.schedules
+                                    .put("even", QUICK, TestRequest.on("a"), plan, ALICE)
+                                    .course()
+                                    .next();
+
+                    pass(fixture, Duration.between(fixture.store.time(), first).plusMinutes(5));
+
+                    assertThat(made(fixture))
+                            .hasSize(3)
+                            .allMatch(each -> each.created().getEpochSecond() % 120 == 0);
+                });
+    }
+
+    @Test
+    void cronFollowsItsZoneAndRejectsImpossibleDates() {
+        Instant beforeSummerTime = Instant.parse("2027-03-27T03:00:00.5Z");
+        assertThat(new Schedule.Cron("0 4 * * *", "Europe/Berlin").next(beforeSummerTime))
+                .isEqualTo("2027-03-28T02:00:00Z");
+        for (String invalid :
+                List.of(
+                        "0 0 30 2 *",
+                        "* * *",
+                        "61 * * * *",
+                        "*/0 * * * *",
+                        "1- * * * *",
+                        "/ * * * *")) {
+            assertThatThrownBy(
+                            () -> new Schedule.Cron(invalid, "UTC").next(beforeSummerTime), invalid)
+                    .hasMessageContaining("is invalid");
+        }
     }
 }

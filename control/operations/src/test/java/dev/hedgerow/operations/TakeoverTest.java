@@ -320,4 +320,23 @@ class TakeoverTest {
             assertThat(fixture.ended(id).fault().orElseThrow().sentence()).contains("not retried");
         });
     }
+
+    @Test
+    void attachedOperationKeepsItsLeaseAndFailsWithItsNode() {
+        Fixture.play(fixture -> {
+            fixture.runner();
+            OperationsRunner own = fixture.runner();
+            Target target = TestRequest.target("~a");
+            var _ = fixture.operations.attach("load", "rows", List.of(target), Fixture.ALICE);
+            OperationId id = fixture.operations.latest(target).orElseThrow().id();
+            assertThat(fixture.endedWithin(id, Duration.ofMinutes(1)).state())
+                    .isEqualTo(State.RUNNING);
+
+            fixture.kill(own);
+
+            assertThat(fixture.endedWithin(id, Duration.ofMinutes(1)).fault().orElseThrow().code())
+                    .isEqualTo(Failure.OUTCOME_UNKNOWN);
+            assertThat(fixture.operations.inFlight(target)).isFalse();
+        });
+    }
 }

@@ -4,9 +4,11 @@ import static dev.hedgerow.operations.Fixture.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.record.Limits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -263,5 +265,29 @@ class TargetsTest {
 
     private static List<OperationId> ids(Page<Operation> page) {
         return page.items().stream().map(Operation::id).toList();
+    }
+
+    @Test
+    void O11_backlogOfOneTenantDoesNotDelayAnother() {
+        Fixture.play(
+                2,
+                fixture -> {
+                    var order = new StringBuilder();
+                    var type =
+                            TestRequest.Type.of(
+                                    "note", (_, steps) -> order.append(steps.origin().tenant()));
+                    for (char tenant : "aaaaaaaabbc".toCharArray()) {
+                        fixture.operations.enqueue(
+                                type,
+                                TestRequest.on("~x"),
+                                Origin.of("alice", String.valueOf(tenant)));
+                        fixture.pass(Duration.ofMillis(5));
+                    }
+
+                    fixture.runner(1, Failpoints.none(), type);
+                    fixture.pass(Duration.ofSeconds(2));
+
+                    assertThat(order).hasToString("abcabaaaaaa");
+                });
     }
 }

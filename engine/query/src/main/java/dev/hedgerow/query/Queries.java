@@ -427,6 +427,10 @@ public final class Queries {
         return operations.enqueue(warm, new Warm.Request(graph.value()), origin);
     }
 
+    public Warm warmOperation() {
+        return warm;
+    }
+
     /** Compares what readers of a branch see with its newest commit. */
     public Freshness freshness(Graph graph, String branch) {
         CommitTimestamp head = graph.head(branch);

@@ -16,7 +16,7 @@ import java.util.List;
  * Background operation that reads a graph into memory and checks it, so that the first query does
  * not wait. Readers see no difference.
  */
-final class Warm implements OperationType<Warm.Request> {
+public final class Warm implements OperationType<Warm.Request> {
     static final String KIND = "warm";
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -32,7 +32,7 @@ final class Warm implements OperationType<Warm.Request> {
     }
 
     /** The graph, by its id. */
-    record Request(String graph) {}
+    public record Request(String graph) {}
 
     /** What was read. */
     record Result(String commit, long rows, long bytes) {}

@@ -44,7 +44,8 @@ public final class History {
             int ahead,
             int behind,
             Optional<Commit> last,
-            @Constraint(oneOf = {"write", "merge"}) List<String> may) {}
+            @Constraint(oneOf = {"write", "merge"}) List<String> may,
+            Optional<Operation> lastOperation) {}
 
     /** A page of branches. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("BranchPage")

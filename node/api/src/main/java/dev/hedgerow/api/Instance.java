@@ -17,7 +17,8 @@ public record Instance(
         Optional<Capacity> capacity,
         Optional<Instant> heartbeatAt,
         long epoch,
-        List<String> volumes) {
+        List<String> volumes,
+        Optional<Operation> lastOperation) {
     /** The maximum number of graphs, and the disk and memory of an instance. */
     public record Capacity(long graphs, long bytes, long memoryBytes) {}
 

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A durable operation with its steps.
  *
- * @param blockedBy the earlier operations on its targets for which it waits
+ * @param blockedBy the earlier operations for which it waits now
+ * @param runsAfter operations that must end before it starts
+ * @param dependsOn operations that must succeed before it starts
+ * @param attached whether it runs as part of a request, like a load; then it cannot be retried
  */
 public record Operation(
         String id,
@@ -43,7 +46,10 @@ public record Operation(
         Optional<Instant> endedAt,
         List<Step> steps,
         Optional<Progress> progress,
-        List<Blocker> blockedBy) {
+        List<Blocker> blockedBy,
+        List<String> runsAfter,
+        List<String> dependsOn,
+        boolean attached) {
     private static final Set<String> ENDED = Set.of("succeeded", "failed", "cancelled", "expired");
 
     /**

@@ -10,10 +10,12 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operation;
 import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
@@ -89,7 +91,8 @@ public final class BranchUseCases {
             int behind,
             Optional<Commit> last,
             boolean mayWrite,
-            boolean mayMerge) {}
+            boolean mayMerge,
+            Optional<Operation> lastOperation) {}
 
     public BranchDetails details(Principal principal, String graph, Branch branch) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
@@ -103,7 +106,14 @@ public final class BranchUseCases {
                 parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
                 open.log(branch.name(), Optional.empty(), 1).stream().findFirst(),
                 mayMerge && authorizer.mayCommit(principal, open, branch.name()),
-                mayMerge);
+                mayMerge,
+                serviceDependencies
+                        .operations()
+                        .latest(RequestOperation.target(open.id().value(), branch.name()))
+                        // not that of a deleted branch with the same name
+                        .filter(last ->
+                                last.created().toEpochMilli()
+                                        >= branch.created().instant().toEpochMilli()));
     }
 
     /**
@@ -161,7 +171,8 @@ public final class BranchUseCases {
                                             principal, "delete a branch", open.id().value(), name);
                             String head = open.head(name).toString();
                             open.deleteBranch(tx, name);
-                            ReviewStore.closeAll(tx, open.id(), name, end);
+                            ReviewStore.closeAll(
+                                    tx, serviceDependencies.events(), open.id(), name, end);
                             return head;
                         });
         serviceDependencies.queries().drop(open.id(), name);
@@ -247,12 +258,20 @@ public final class BranchUseCases {
             Principal principal, String graph, Restore restore, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "restore", graph, restore.branch());
         int before = open.schema(restore.branch()).version();
+        var request = request(principal, restore);
         var restored =
-                serviceDependencies
-                        .charged(
-                                principal,
-                                () -> open.restore(request(principal, restore), progress))
-                        .orThrow();
+                RequestOperation.runIfLarge(
+                        serviceDependencies,
+                        principal,
+                        "restore",
+                        open,
+                        restore.branch(),
+                        run ->
+                                serviceDependencies
+                                        .charged(
+                                                principal,
+                                                () -> open.restore(request, run.and(progress)))
+                                        .orThrow());
         if (open.schema(restore.branch()).version() != before) {
             open.fillIndexes(restore.branch(), _ -> {});
         }

@@ -17,7 +17,9 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.job.ReplaceInstance;
@@ -298,5 +300,13 @@ public final class ClusterUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "locate a graph", graph);
         return new NamedPlacement(
                 open.entry().name(), serviceDependencies.fleet().locate(open.id()));
+    }
+
+    public Optional<Operation> lastOperation(Principal principal, InstanceId instance) {
+        authorizer.checkTenant(principal, AccessLevel.READ, "list instances");
+        return serviceDependencies
+                .operations()
+                .latest(Target.exclusive("instance", instance.value()))
+                .filter(each -> each.origin().tenant().equals(principal.tenant()));
     }
 }

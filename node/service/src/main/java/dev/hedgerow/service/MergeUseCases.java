@@ -19,6 +19,7 @@ import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.Digests;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.review.MergeRules;
 import java.util.Collections;
@@ -212,7 +213,15 @@ public final class MergeUseCases {
             MergeRequest.Progress progress) {
         int before = graph.schema(request.into()).version();
         MergeOutcome outcome =
-                serviceDependencies.charged(principal, () -> graph.merge(request, progress));
+                RequestOperation.runIfLarge(
+                        serviceDependencies,
+                        principal,
+                        request.source().verb(),
+                        graph,
+                        request.into(),
+                        run ->
+                                serviceDependencies.charged(
+                                        principal, () -> graph.merge(request, run.and(progress))));
         if (outcome instanceof MergeOutcome.Merged
                 && graph.schema(request.into()).version() != before) {
             graph.fillIndexes(request.into(), _ -> {});

@@ -18,6 +18,7 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.export.ExportGraph;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
@@ -40,21 +41,15 @@ public final class OperationUseCases {
     private final Operations operations;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
-    private final RemoveGraph removeGraph;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
-    private final ApplySchemaToGraphs applySchemaToGraphs;
 
     OperationUseCases(
             Operations operations,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            RemoveGraph removeGraph,
             ApplySchema applySchema,
-            ChangeRule changeRule,
-            ApplySchemaToGraphs applySchemaToGraphs) {
-        this.applySchemaToGraphs = applySchemaToGraphs;
-        this.removeGraph = removeGraph;
+            ChangeRule changeRule) {
         this.applySchema = applySchema;
         this.changeRule = changeRule;
         this.operations = operations;
@@ -121,6 +116,16 @@ public final class OperationUseCases {
     private Map<String, String> names(Operation operation) {
         var names = new TreeMap<String, String>();
         for (Target target : operation.targets()) {
+            RequestOperation.branchOf(target)
+                    .ifPresent(branch ->
+                            authorizer
+                                    .name(new GraphId(branch.getKey()))
+                                    .ifPresent(name ->
+                                            names.put(
+                                                    target.id(),
+                                                    branch.getValue().equals(Branch.MAIN)
+                                                            ? name
+                                                            : name + "@" + branch.getValue())));
             if (GraphId.matches(target.id())) {
                 authorizer
                         .name(new GraphId(target.id()))
@@ -201,6 +206,10 @@ public final class OperationUseCases {
     private void checkStart(Principal principal, String action, Operation operation) {
         Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
         Optional<ChangeRule.Request> rule = Operations.request(operation, changeRule);
+        var branch =
+                operation.targets().stream()
+                        .flatMap(each -> RequestOperation.branchOf(each).stream())
+                        .findFirst();
         if (rule.isPresent()) {
             var _ = authorizer.change(principal, action, rule.get().graph(), rule.get().branch());
         } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
@@ -209,11 +218,15 @@ public final class OperationUseCases {
             var _ =
                     authorizer.change(
                             principal, action, schema.get().graph(), schema.get().branch());
+        } else if (branch.isPresent()) {
+            var _ =
+                    authorizer.publish(
+                            principal, action, branch.get().getKey(), branch.get().getValue());
         } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
-        } else if (operation.kind().equals(applySchemaToGraphs.kind())) {
+        } else if (operation.kind().equals(ApplySchemaToGraphs.KIND)) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (List.of(removeGraph.kind(), Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
+        } else if (List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
                 .contains(operation.kind())) {
             authorizer.check(principal, AccessLevel.ADMINISTER, action);
         } else {

@@ -2,8 +2,6 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -19,32 +17,32 @@ import dev.hedgerow.query.Releases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.Promotions;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.review.Checks;
-import dev.hedgerow.service.review.GraphQueries;
 import java.time.Duration;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Releases, which decide what queries read, and the materialization lock that guards them. */
 public final class ReleaseUseCases {
-    private static final Duration PREPARATION = Duration.ofMinutes(10);
 
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final Queries queries;
-    private final Checks checks;
-    private final Clock clock;
+    private final Promotions promotions;
+    private final ServiceDependencies serviceDependencies;
 
     ReleaseUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            Checks checks) {
-        this.checks = checks;
+            Promotions promotions) {
+        this.promotions = promotions;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
         this.queries = serviceDependencies.queries();
-        this.clock = serviceDependencies.environment().clock();
+        this.serviceDependencies = serviceDependencies;
     }
 
     /** What readers of a branch see. */
@@ -156,12 +154,18 @@ public final class ReleaseUseCases {
                                 action,
                                 commit.map(CommitTimestamp::toString).orElse(""));
         if (idempotentExecutor.previousResult(principal, options.key(), act).isEmpty()) {
-            change(
-                    principal,
-                    open,
-                    new Change(branch, action, commit, Checks.reason(options.reason())),
-                    act,
-                    options);
+            var change = new Change(branch, action, commit, Checks.reason(options.reason()));
+            var _ =
+                    RequestOperation.run(
+                            serviceDependencies,
+                            principal,
+                            action.name().toLowerCase(Locale.ROOT),
+                            open,
+                            branch,
+                            operation -> {
+                                change(principal, open, change, act, options, operation);
+                                return change;
+                            });
         }
         return status(open, branch);
     }
@@ -170,18 +174,23 @@ public final class ReleaseUseCases {
             String branch, ReleaseAction action, Optional<CommitTimestamp> commit, String reason) {}
 
     private void change(
-            Principal principal, Graph graph, Change change, String act, Options options) {
+            Principal principal,
+            Graph graph,
+            Change change,
+            String act,
+            Options options,
+            RequestOperation operation) {
         MaterializationLocks locks = queries.locks();
         if (options.lockToken().isPresent()) {
             LockClaim claim = locks.claim(graph.id(), options.lockToken().get());
-            change(principal, graph, change, act, options.key(), claim);
+            change(principal, graph, change, act, options.key(), claim, operation);
             return;
         }
         LockClaim claim =
                 locks.acquire(
                         graph.id(), "release by " + principal.actor(), MaterializationLocks.LEASE);
         try (var held = locks.hold(claim, MaterializationLocks.LEASE)) {
-            change(principal, graph, change, act, options.key(), held.claim());
+            change(principal, graph, change, act, options.key(), held.claim(), operation);
         }
     }
 
@@ -191,14 +200,22 @@ public final class ReleaseUseCases {
             Change change,
             String act,
             Optional<String> key,
-            LockClaim claim) {
+            LockClaim claim,
+            RequestOperation operation) {
         Releases releases = queries.releases();
         String actor = principal.actor();
         String branch = change.branch();
         Optional<Release.Version> version =
                 change.action() == ReleaseAction.PROMOTE
-                        ? Optional.of(checked(principal, graph, change))
+                        ? Optional.of(
+                                promotions.checked(
+                                        principal, graph, branch, change.commit(), change.reason()))
                         : Optional.empty();
+        if (change.action() == ReleaseAction.FOLLOW) {
+            promotions.checkBeforeFollow(principal, graph, branch);
+        }
+        // the last moment at which a cancellation counts
+        operation.progress(0);
         var _ =
                 idempotentExecutor.execute(
                         principal,
@@ -219,32 +236,5 @@ public final class ReleaseUseCases {
                             }
                             return branch;
                         });
-    }
-
-    /**
-     * Reads the commit of a promotion into memory, waits for its vectors, and runs the checks on
-     * it.
-     */
-    private Release.Version checked(Principal principal, Graph graph, Change change) {
-        String branch = change.branch();
-        Release.Version version =
-                queries.releases()
-                        .prepare(graph, branch, change.commit(), clock.deadline(PREPARATION));
-        var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
-        List<String> failed =
-                checks.failed(
-                        principal,
-                        graph,
-                        Optional.of(
-                                queries.versions(
-                                        graph, version.view(), version.view(), PREPARATION)),
-                        GraphQueries.all(graph, new ViewAddress.Head(branch), graph.head(branch)));
-        checks.requirePassed(
-                principal,
-                failed,
-                change.reason(),
-                "The commit " + version.commit(),
-                "give a reason");
-        return version.because(change.reason());
     }
 }

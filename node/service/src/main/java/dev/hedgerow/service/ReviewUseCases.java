@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.Events;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.review.MergeRules;
 import dev.hedgerow.service.review.ReviewEffects;
@@ -40,22 +41,24 @@ public final class ReviewUseCases {
     /** A page of reviews has no effects after this time. */
     private static final Duration PAGE = Duration.ofSeconds(1);
 
-    private final ServiceDependencies serviceDependencies;
+    private final ServiceDependencies parts;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final Ids ids;
+    private final Events events;
     private final ReviewEffects effects;
 
     ReviewUseCases(
-            ServiceDependencies serviceDependencies,
+            ServiceDependencies parts,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
             Checks checks) {
-        this.serviceDependencies = serviceDependencies;
+        this.parts = parts;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
-        this.ids = new Ids(serviceDependencies.environment());
-        this.effects = new ReviewEffects(serviceDependencies.queries(), checks);
+        this.events = parts.events();
+        this.ids = new Ids(parts.environment());
+        this.effects = new ReviewEffects(parts.queries(), checks);
     }
 
     /** The state of a review. */
@@ -208,7 +211,8 @@ public final class ReviewUseCases {
         String act = "review %s %s".formatted(open.id(), request);
         String id =
                 idempotentExecutor
-                        .execute(principal, key, act, tx -> ReviewStore.ask(tx, open, asked))
+                        .execute(
+                                principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
                         .text();
         return get(principal, graph, id);
     }
@@ -232,10 +236,10 @@ public final class ReviewUseCases {
             int limit) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "list reviews", graph);
         ReviewStore.Found found;
-        try (var snapshot = serviceDependencies.store().snapshot()) {
+        try (var snapshot = parts.store().snapshot()) {
             found = ReviewStore.list(snapshot, open.id(), state, before, limit);
         }
-        var clock = serviceDependencies.environment().clock();
+        var clock = parts.environment().clock();
         var deadline = clock.deadline(PAGE);
         var reviews = new ArrayList<ReviewDetails>();
         for (Review review : found.reviews()) {
@@ -273,14 +277,14 @@ public final class ReviewUseCases {
      * @throws HedgerowException NOT_FOUND
      */
     Review find(Graph graph, String id) {
-        try (var snapshot = serviceDependencies.store().snapshot()) {
+        try (var snapshot = parts.store().snapshot()) {
             return ReviewStore.find(snapshot, graph.id(), id).orElseThrow(() -> missing(graph, id));
         }
     }
 
     /** The review of two branches that has not ended. */
     Optional<Review> findOpen(Graph graph, String from, String into) {
-        try (var snapshot = serviceDependencies.store().snapshot()) {
+        try (var snapshot = parts.store().snapshot()) {
             return ReviewStore.open(snapshot, graph.id(), from, into);
         }
     }
@@ -293,7 +297,7 @@ public final class ReviewUseCases {
     }
 
     Map<String, Decision> decisions(Graph graph, Review review) {
-        try (var snapshot = serviceDependencies.store().snapshot()) {
+        try (var snapshot = parts.store().snapshot()) {
             return ReviewStore.decisions(snapshot, graph.id(), review.id());
         }
     }
@@ -313,7 +317,7 @@ public final class ReviewUseCases {
         var request = MergeRequest.of(review.from(), review.into(), principal.actor());
         return new PreviewPage(
                 open.entry().name(),
-                serviceDependencies.charged(principal, () -> open.previewMerge(request, listing)),
+                parts.charged(principal, () -> open.previewMerge(request, listing)),
                 decisions(open, review));
     }
 
@@ -324,8 +328,7 @@ public final class ReviewUseCases {
         Review review = requireOpen(find(open, id));
         var listing = new MergePreview.Page(selection, 0, Optional.empty());
         MergeRequest request = merge(review, decisions(open, review));
-        var preview =
-                serviceDependencies.charged(principal, () -> open.previewMerge(request, listing));
+        var preview = parts.charged(principal, () -> open.previewMerge(request, listing));
         return new PreviewPage(open.entry().name(), preview, Map.of());
     }
 
@@ -452,7 +455,7 @@ public final class ReviewUseCases {
                                                 principal, action.name(), graph, review.into());
                             }
                             var changed = new Changed(open.id(), review);
-                            ReviewStore.put(tx, open.id(), change.apply(tx, changed));
+                            ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
                             return id;
                         });
         return new ReviewDetails(open, find(open, id));
@@ -477,11 +480,11 @@ public final class ReviewUseCases {
     /** Ends a review after the merge of its branches, unless it has ended otherwise. */
     void merged(Principal principal, GraphId graph, String id, Optional<CommitTimestamp> commit) {
         var end = new End(principal.actor(), now(), commit, "");
-        var _ = serviceDependencies.store().transact(tx -> ReviewStore.merged(tx, graph, id, end));
+        var _ = parts.store().transact(tx -> ReviewStore.merged(tx, events, graph, id, end));
     }
 
     private Instant now() {
-        return serviceDependencies.environment().clock().instant();
+        return parts.environment().clock().instant();
     }
 
     private static HedgerowException missing(Graph graph, String id) {

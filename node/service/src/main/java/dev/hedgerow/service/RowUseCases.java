@@ -27,6 +27,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.review.Unification;
 import dev.hedgerow.service.search.MatchingRowSearch;
 import dev.hedgerow.store.LostCommits;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -179,7 +181,14 @@ public final class RowUseCases {
     /** Loads inputs as one atomic commit. */
     public NamedResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
-        WriteOutcome.Committed committed = charged(principal, load, open::load).orThrow();
+        WriteOutcome.Committed committed =
+                RequestOperation.run(
+                        serviceDependencies,
+                        principal,
+                        "load",
+                        open,
+                        load.branch(),
+                        run -> charged(principal, load, run::progress, open::load).orThrow());
         return new NamedResult(open.entry().name(), load.branch(), committed);
     }
 
@@ -187,14 +196,17 @@ public final class RowUseCases {
     public NamedPreview previewLoad(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
         return new NamedPreview(
-                open.entry().name(), load.branch(), charged(principal, load, open::previewLoad));
+                open.entry().name(),
+                load.branch(),
+                charged(principal, load, _ -> {}, open::previewLoad));
     }
 
     /**
      * Runs a load with working memory for its buffers. They grow with the input until they spill,
      * and a token can have a few such loads.
      */
-    private <T> T charged(Principal principal, Load load, Function<LoadRequest, T> work) {
+    private <T> T charged(
+            Principal principal, Load load, LongConsumer read, Function<LoadRequest, T> work) {
         Queries queries = serviceDependencies.queries();
         long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
         return queries.withMemory(
@@ -208,6 +220,7 @@ public final class RowUseCases {
                                     account.reserve(more);
                                     reserved[0] += more;
                                 }
+                                read.accept(rows);
                                 load.progress().at(rows, bytes);
                             };
                     return work.apply(request(principal, load, progress));

@@ -12,6 +12,9 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.Actions;
+import dev.hedgerow.service.automation.Events;
+import dev.hedgerow.service.automation.Promotions;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.ChangeRule;
@@ -60,6 +63,8 @@ public final class UseCases {
     private final ApplySchemaToGraphs applySchemaToGraphs;
 
     private final Authorizer authorizer;
+    private final Promotions promotions;
+    private final AutomationUseCases automation;
 
     public UseCases(ServiceDependencies parts, Quotas quotas) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
@@ -90,16 +95,11 @@ public final class UseCases {
         cypher =
                 new CypherUseCases(
                         parts, authorizer, databases, new Commands(databases, changeRule), access);
-        releases = new ReleaseUseCases(parts, authorizer, once, checks);
+        promotions = new Promotions(parts, checks);
+        releases = new ReleaseUseCases(parts, authorizer, once, promotions);
         operations =
                 new OperationUseCases(
-                        parts.operations(),
-                        authorizer,
-                        once,
-                        removeGraph,
-                        applySchema,
-                        changeRule,
-                        applySchemaToGraphs);
+                        parts.operations(), authorizer, once, applySchema, changeRule);
 
         tokens = new TokenUseCases(parts, authorizer, once, access);
         storage =
@@ -108,11 +108,15 @@ public final class UseCases {
         keys = new KeyUseCases(parts, authorizer, once, tableKeys);
         tables = new TableUseCases(parts, authorizer, once);
         cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
+        var actions = new Actions(parts, authorizer, promotions, compactGraph);
+        automation = new AutomationUseCases(parts, authorizer, once, operations, actions);
     }
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
         return List.of(
+                promotions,
+                automation.delivery(),
                 removeGraph,
                 exports.operationType(),
                 applySchema,
@@ -181,6 +185,11 @@ public final class UseCases {
         return releases;
     }
 
+    /** Dependent operations, schedules and webhooks. */
+    public AutomationUseCases automation() {
+        return automation;
+    }
+
     public OperationUseCases operations() {
         return operations;
     }
@@ -238,6 +247,10 @@ public final class UseCases {
         /** Creates the dependencies. The use cases take the time from the store. */
         public ServiceDependencies {
             environment = environment.withTime(store::time);
+        }
+
+        public Events events() {
+            return new Events(this);
         }
 
         /** Runs work whose rows count against the working memory of the caller's token. */

@@ -40,7 +40,7 @@ final class PageExamplesTest {
                         PackagedNode.distribution(),
                         folder.resolve("hedgerow-data"),
                         AcceptanceFixture.ENVIRONMENT,
-                        List.of("--dynamodb-port", "0"));
+                        List.of("--dynamodb-port", "0", "--webhook-hosts", "127.0.0.1:9000"));
         node.start();
     }
 
@@ -74,6 +74,15 @@ final class PageExamplesTest {
 
         assertThat(examples).filteredOn(example -> example.command().startsWith("curl")).hasSize(7);
         assertThat(examples).hasSizeGreaterThan(25);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    @Test
+    void pageAboutAutomationWorksAsWritten() throws IOException {
+        var examples = new ArrayList<>(examples("docs/automation.md"));
+        examples.add(new Example(0, "hedgerow graph delete site --yes", ""));
+
+        assertThat(examples).hasSizeGreaterThan(15);
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
     }
 

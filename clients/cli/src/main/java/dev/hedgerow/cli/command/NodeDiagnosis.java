@@ -237,6 +237,8 @@ final class NodeDiagnosis {
                         .operations();
         List<Operation> failed =
                 recent.stream()
+                        // the caller of a request has got its failure
+                        .filter(o -> !o.attached())
                         .filter(o -> o.state().equals("failed") || o.state().equals("expired"))
                         .toList();
         if (failed.isEmpty()) {

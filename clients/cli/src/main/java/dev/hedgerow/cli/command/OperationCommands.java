@@ -1,7 +1,9 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.OperationOutputs;
@@ -13,12 +15,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code operation list|show|watch|cancel}. */
-@Command(name = "operation", description = "List, show, watch and cancel durable operations")
+/** The commands {@code operation start|list|show|watch|cancel|retry}. */
+@Command(name = "operation", description = "Start, list, watch and cancel durable operations")
 public final class OperationCommands {
     private final Session session;
 
@@ -72,6 +75,11 @@ public final class OperationCommands {
                 operation -> {
                     table(List.of(operation)).print(session.terminal());
                     new StepProgress(session.terminal(), "  ").accept(operation);
+                    operation
+                            .blockedBy()
+                            .forEach(each ->
+                                    session.print(
+                                            "  waits for %s %s".formatted(each.kind(), each.id())));
                     report(operation).ifPresent(report -> SchemaCommands.report(session, report));
                 });
     }
@@ -91,6 +99,40 @@ public final class OperationCommands {
     @Command(name = "retry", description = "Run a failed or cancelled operation again")
     int retry(@Parameters(paramLabel = "OPERATION") String id) {
         return watch(session, session.node().operations().retry(id).id());
+    }
+
+    @Command(name = "start", description = "Queue an action, which can wait for other operations")
+    int start(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "ACTION", description = "Such as promote, warm or compact")
+                    String action,
+            @Option(
+                            names = "--runs-after",
+                            paramLabel = "OPERATION",
+                            description = "Wait until it has ended")
+                    @Nullable List<String> runsAfter,
+            @Option(
+                            names = "--depends-on",
+                            paramLabel = "OPERATION",
+                            description = "Wait until it has succeeded, and fail if it does not")
+                    @Nullable List<String> dependsOn,
+            @Option(
+                            names = "--max-wait",
+                            paramLabel = "TIME",
+                            description = "Such as 30m; default: 1d")
+                    Optional<String> maxWait) {
+        var task =
+                new Automation.Task(
+                        Optional.empty(),
+                        action,
+                        address.graph(),
+                        address.at(),
+                        Optional.ofNullable(runsAfter),
+                        Optional.ofNullable(dependsOn),
+                        maxWait.map(text -> TokenCommands.Durations.parse(text).toMillis()));
+        return session.answer(
+                session.node().operations().start(List.of(task)).getFirst(),
+                operation -> session.print(operation.id()));
     }
 
     /** The result of an operation that migrated many graphs. */
@@ -136,5 +178,10 @@ public final class OperationCommands {
                                 .findFirst())
                 .map(failure -> failure.kind().exitCode())
                 .orElse(Failure.Kind.FAILED.exitCode());
+    }
+
+    /** The last operation of an object, for a cell of a table. */
+    public static String summary(Optional<Operation> last) {
+        return last.map(each -> each.id() + " " + each.state()).orElse("");
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.GraphClient;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,6 +14,8 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code release show|promote|rollback|follow}. */
 @Command(name = "release", description = "Choose the commit that readers of a branch see")
 public final class ReleaseCommands {
+    private static final String LOCK_TOKEN = "From 'hedgerow lock acquire'";
+
     private final Session session;
 
     public ReleaseCommands(Session session) {
@@ -39,19 +42,31 @@ public final class ReleaseCommands {
                             names = "--reason",
                             paramLabel = "TEXT",
                             description = "Why it is promoted although a check fails")
-                    Optional<String> reason) {
-        return answer(
-                session.node().graph(address.graph()).promote(address.branch(), commit, reason));
+                    Optional<String> reason,
+            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
+                    Optional<String> token) {
+        return answer(graph(address, token).promote(address.branch(), commit, reason));
     }
 
     @Command(name = "rollback", description = "Return readers to the previous release")
-    int rollback(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
-        return answer(session.node().graph(address.graph()).rollback(address.branch()));
+    int rollback(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
+                    Optional<String> token) {
+        return answer(graph(address, token).rollback(address.branch()));
     }
 
     @Command(name = "follow", description = "Let readers see the newest commit again")
-    int follow(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
-        return answer(session.node().graph(address.graph()).follow(address.branch()));
+    int follow(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
+                    Optional<String> token) {
+        return answer(graph(address, token).follow(address.branch()));
+    }
+
+    private GraphClient graph(GraphAddress address, Optional<String> token) {
+        GraphClient graph = session.node().graph(address.graph());
+        return token.map(graph::withLockToken).orElse(graph);
     }
 
     private int answer(Release status) {

@@ -151,10 +151,10 @@ public final class TokenCommands {
     }
 
     /** {@code 90s}, {@code 30m}, {@code 12h}, {@code 30d}. */
-    static final class Durations {
+    public static final class Durations {
         private Durations() {}
 
-        static Duration parse(String text) {
+        public static Duration parse(String text) {
             String number = text.substring(0, Math.max(0, text.length() - 1));
             if (!number.matches("[1-9][0-9]{0,8}")) {
                 throw invalid(text);

@@ -112,6 +112,11 @@ public final class Transport {
         return call(withKey(request(path).DELETE(), key), json(type));
     }
 
+    /** Sends a write that has headers of its own, with a new idempotency key. */
+    public <T> T write(HttpRequest.Builder request, Class<T> type) {
+        return call(withKey(request, null), json(type));
+    }
+
     public HttpRequest.Builder request(String path) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(address.url() + path))

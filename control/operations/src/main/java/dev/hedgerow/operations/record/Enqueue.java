@@ -9,6 +9,7 @@ import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Priority;
 import dev.hedgerow.operations.Status;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Transaction;
@@ -22,6 +23,8 @@ import java.util.Optional;
  * Creates operations: record, target entries, queue entry and event in the caller's transaction.
  */
 public final class Enqueue {
+    private static final Duration ATTACHED_TIME = Duration.ofDays(7);
+
     private final Ids ids;
     private final Records records;
     private final TargetQueues targetQueues;
@@ -41,6 +44,7 @@ public final class Enqueue {
         if (made.isPresent()) {
             return made.get();
         }
+        Dependencies.validate(transaction, origin);
         var work =
                 new Operation.Work(
                         type.kind(),
@@ -48,8 +52,14 @@ public final class Enqueue {
                         json,
                         targetQueues.enqueue(transaction, targets(type, request)),
                         type.lane(),
-                        records.now().plus(type.deadline()),
-                        type.retention());
+                        records.now()
+                                .plus(type.deadline())
+                                .plus(
+                                        origin.prerequisites()
+                                                .map(Origin.Prerequisites::maxWait)
+                                                .orElse(Duration.ZERO)),
+                        type.retention(),
+                        false);
         return create(transaction, work, origin);
     }
 
@@ -65,8 +75,30 @@ public final class Enqueue {
                         targetQueues.enqueue(transaction, earlier.targets()),
                         old.lane(),
                         records.now().plus(time),
-                        old.retention());
+                        old.retention(),
+                        false);
         return create(transaction, work, origin);
+    }
+
+    /** Creates an attached operation, which the caller claims in the same transaction. */
+    public OperationId attach(
+            Transaction transaction,
+            String kind,
+            Object request,
+            List<Target> targets,
+            Origin origin) {
+        return create(
+                transaction,
+                new Operation.Work(
+                        kind,
+                        1,
+                        Json.write(request),
+                        targetQueues.enqueue(transaction, targets),
+                        Priority.INTERACTIVE,
+                        records.now().plus(ATTACHED_TIME),
+                        ATTACHED_TIME,
+                        true),
+                origin);
     }
 
     private OperationId create(Transaction transaction, Operation.Work work, Origin origin) {
@@ -79,9 +111,9 @@ public final class Enqueue {
                         now,
                         Operation.Journal.EMPTY,
                         Optional.empty(),
-                        new Status.Waiting(Optional.empty()));
+                        new Status.Waiting(origin.prerequisites().map(_ -> now)));
         Operation operation =
-                TargetQueues.blocked(transaction, waiting)
+                origin.prerequisites().isPresent() || TargetQueues.blocked(transaction, waiting)
                         ? waiting
                         : waiting.become(new Status.Ready(now));
         var change = Records.Change.of(origin.actor(), Event.EventType.CREATED);

@@ -71,11 +71,15 @@ public final class IndexKeys {
             case Status.Waiting waiting -> {
                 timer(work.deadline());
                 waiting.until().ifPresent(this::timer);
+                Dependencies.awaited(operation)
+                        .forEach(id -> keys.put(Keys.dependent(id, operation.id()), PRESENT));
             }
             case Status.Ready ready -> {
                 timer(work.deadline());
                 long rank = ready.since().plus(work.lane().handicap()).toEpochMilli();
-                keys.put(Keys.queue(rank, operation.id()), Tuple.of(work.kind()));
+                keys.put(
+                        Keys.queue(operation.origin().tenant(), rank, operation.id()),
+                        Tuple.of(work.kind()));
             }
             case Status.Running running ->
                     keys.put(Keys.lease(operation.id()), lease(running.lease()));

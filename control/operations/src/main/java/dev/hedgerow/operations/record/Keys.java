@@ -29,6 +29,7 @@ public final class Keys {
     private static final int SCHEDULE = 12;
     private static final int TENANT = 13;
     private static final int TENANT_OPEN = 14;
+    private static final int DEPENDENT = 15;
 
     private static final int EVENT = 0;
     private static final int PROGRESS = 1;
@@ -110,8 +111,20 @@ public final class Keys {
         return SPACE.key(LINE, target.kind(), target.id(), place);
     }
 
-    static Key queue(long rank, OperationId id) {
-        return SPACE.key(QUEUE, rank, id.value());
+    static Key dependent(OperationId prerequisite, OperationId id) {
+        return SPACE.key(DEPENDENT, prerequisite.value(), id.value());
+    }
+
+    static KeyRange dependents(OperationId prerequisite) {
+        return below(DEPENDENT, prerequisite.value());
+    }
+
+    static Key queue(String tenant, long rank, OperationId id) {
+        return SPACE.key(QUEUE, tenant, rank, id.value());
+    }
+
+    public static KeyRange queue(String tenant) {
+        return below(QUEUE, tenant);
     }
 
     public static KeyRange queue() {

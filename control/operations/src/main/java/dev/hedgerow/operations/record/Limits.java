@@ -13,10 +13,7 @@ public final class Limits {
     static final int TARGETS_MAX = 64;
     public static final int STEPS_MAX = 1000;
 
-    /**
-     * The maximum number of operations in the queue of one target, counted from the first that has
-     * not ended.
-     */
+    /** The maximum number of operations in the queue of one target that have not ended. */
     public static final int LINE_MAX = 10_000;
 
     /**
@@ -24,6 +21,9 @@ public final class Limits {
      * reason.
      */
     public static final int TAKEOVERS_MAX = 50;
+
+    /** The most prerequisites of one operation, and the most operations that wait for one. */
+    public static final int DEPENDENCIES_MAX = 100;
 
     private Limits() {}
 

@@ -36,6 +36,8 @@ public final class OperationCodec {
         row.put("actor", origin.actor()).put("tenant", origin.tenant());
         origin.idempotencyKey().ifPresent(key -> row.put("idempotencyKey", key));
         origin.parent().ifPresent(parent -> row.put("parent", parent.value()));
+        origin.prerequisites()
+                .ifPresent(prerequisites -> row.putPOJO("prerequisites", prerequisites));
         row.put("created", operation.created().toString());
         journal(row, operation.journal());
         operation
@@ -62,6 +64,9 @@ public final class OperationCodec {
         row.put("lane", work.lane().name());
         row.put("deadline", work.deadline().toString());
         row.put("retention", work.retention().toString());
+        if (work.attached()) {
+            row.put("attached", true);
+        }
     }
 
     private static void journal(ObjectNode row, Operation.Journal journal) {
@@ -123,7 +128,15 @@ public final class OperationCodec {
                             text(row, "actor"),
                             text(row, "tenant"),
                             optional(row, "idempotencyKey", JsonNode::stringValue),
-                            optional(row, "parent", node -> new OperationId(node.stringValue()))),
+                            optional(row, "parent", node -> new OperationId(node.stringValue())),
+                            optional(
+                                    row,
+                                    "prerequisites",
+                                    node ->
+                                            Json.read(
+                                                    "prerequisites",
+                                                    node.toString(),
+                                                    Origin.Prerequisites.class))),
                     instant(row, "created"),
                     journal(row),
                     optional(
@@ -158,7 +171,8 @@ public final class OperationCodec {
                 places,
                 Priority.valueOf(text(row, "lane")),
                 instant(row, "deadline"),
-                Duration.parse(text(row, "retention")));
+                Duration.parse(text(row, "retention")),
+                row.has("attached"));
     }
 
     private static Operation.Journal journal(JsonNode row) {

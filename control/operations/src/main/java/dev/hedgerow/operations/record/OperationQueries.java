@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Indexed, paginated queries of operations. Each query reads one snapshot. */
 public final class OperationQueries {
@@ -172,7 +173,11 @@ public final class OperationQueries {
         if (!(operation.status() instanceof Status.Waiting)) {
             return List.of();
         }
-        return TargetQueues.blockers(reader, operation, limit).stream()
+        return Stream.concat(
+                        Dependencies.pending(reader, operation).stream(),
+                        TargetQueues.blockers(reader, operation, limit).stream())
+                .distinct()
+                .limit(limit)
                 .map(blocker -> Records.require(reader, blocker))
                 .toList();
     }

@@ -8,13 +8,18 @@ import dev.hedgerow.operations.Status;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 
 /** Applies the result of an attempt to the operation: success, retry, failure or cancellation. */
 public final class RunOutcomeHandler {
     private final Records records;
     private final TargetQueues targetQueues;
+    private final List<BiConsumer<Transaction, Operation>> failureListeners =
+            new CopyOnWriteArrayList<>();
 
     RunOutcomeHandler(Records records, TargetQueues targetQueues) {
         this.records = records;
@@ -32,7 +37,29 @@ public final class RunOutcomeHandler {
             Records.Change change) {
         Operation ended = records.save(transaction, operation, operation.become(status), change);
         targetQueues.releaseNext(transaction, ended);
+        Dependencies.wake(transaction, records, ended.id());
+        if (status instanceof Status.Failed || status instanceof Status.Expired) {
+            failureListeners.forEach(listener -> listener.accept(transaction, ended));
+        }
         return ended;
+    }
+
+    public void onFailure(BiConsumer<Transaction, Operation> listener) {
+        failureListeners.add(listener);
+    }
+
+    Operation fail(
+            Transaction transaction,
+            Operation operation,
+            Failure code,
+            String sentence,
+            String who) {
+        var error = new OperationError(code, sentence, Map.of(), Optional.empty());
+        return end(
+                transaction,
+                operation,
+                new Status.Failed(records.now(), error),
+                Records.Change.of(who, Event.EventType.FAILED, error));
     }
 
     /** Applies the result of a run to the running operation. */
@@ -107,6 +134,14 @@ public final class RunOutcomeHandler {
     }
 
     private Operation lost(Transaction transaction, Operation running, String worker) {
+        if (running.work().attached()) {
+            return fail(
+                    transaction,
+                    running,
+                    Failure.OUTCOME_UNKNOWN,
+                    "The node that ran the request was lost; send the request again with the same idempotency key",
+                    worker);
+        }
         Operation after = running.withJournal(running.journal().lost());
         if (after.journal().takeovers() < Limits.TAKEOVERS_MAX) {
             var change = Records.Change.of(worker, Event.EventType.WORKER_LOST);

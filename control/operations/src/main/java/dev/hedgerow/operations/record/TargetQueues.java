@@ -44,11 +44,15 @@ public final class TargetQueues {
         for (Target target : targets) {
             long number = placeOf(last(transaction, Keys.line(target))).orElse(0L) + 1;
             long first = firstOpen(transaction, target).orElse(number);
-            if (number - first >= Limits.LINE_MAX) {
+            if (number - first >= Limits.LINE_MAX
+                    && transaction
+                                    .scan(Keys.open(target), Limits.LINE_MAX, Direction.ASCENDING)
+                                    .size()
+                            == Limits.LINE_MAX) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
                         "%d operations wait for %s already; try again later"
-                                .formatted(number - first, target));
+                                .formatted(Limits.LINE_MAX, target));
             }
             places.add(new Operation.QueuePosition(target, number));
         }

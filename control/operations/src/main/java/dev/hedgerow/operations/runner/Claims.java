@@ -13,22 +13,29 @@ import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.OperationsContext;
 import dev.hedgerow.operations.record.Records;
 import dev.hedgerow.operations.record.Types;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Claims operations from the queue for one runner, and verifies and renews the claims. */
 public final class Claims {
-    /** The maximum number of queue entries that a search for a known kind reads. */
+    /** The maximum number of queue entries of a tenant that a search for a known kind reads. */
     private static final int LOOK_MAX = 4096;
 
     private final OperationsContext operationsContext;
     private final InstanceId instance;
     private final long incarnation;
     private final Types types;
+
+    /** The tenant of the last claim. */
+    private volatile String served = "";
 
     public Claims(
             OperationsContext operationsContext,
@@ -41,28 +48,56 @@ public final class Claims {
         this.types = types;
     }
 
-    /** Claims the first operation in the queue whose kind this node knows. */
+    /**
+     * Claims an operation that this node can run: round-robin across tenants, and by rank within
+     * one.
+     */
     Optional<Operation> claim() {
         try (Store.Snapshot snapshot = operationsContext.store().snapshot()) {
-            int looked = 0;
-            for (Entry entry : snapshot.stream(Keys.queue())) {
-                if (looked++ == LOOK_MAX) {
-                    break;
-                }
-                if (types.kinds().contains(entry.tuple().string(0))) {
-                    OperationId id = Keys.lastId(entry.key());
-                    Optional<Operation> claimed =
-                            operationsContext
-                                    .runIsolated(
-                                            "Queue entry " + entry.key(),
-                                            () ->
-                                                    operationsContext
-                                                            .store()
-                                                            .transact(tx -> claim(tx, id)))
-                                    .flatMap(operation -> operation);
-                    if (claimed.isPresent()) {
-                        return claimed;
-                    }
+            Key next = Keys.queue(served).to();
+            return claimAmong(snapshot, Keys.queue().startingAt(next))
+                    .or(() -> claimAmong(snapshot, Keys.queue().before(next)));
+        }
+    }
+
+    /** A skip scan over the tenants of the range. */
+    private Optional<Operation> claimAmong(Reader snapshot, KeyRange tenants) {
+        List<Entry> first = snapshot.scan(tenants, 1, Reader.Direction.ASCENDING);
+        while (!first.isEmpty()) {
+            String tenant = first.getFirst().key().tuple().string(1);
+            Optional<Operation> claimed = claimFor(snapshot, tenant);
+            if (claimed.isPresent()) {
+                served = tenant;
+                return claimed;
+            }
+            first =
+                    snapshot.scan(
+                            tenants.startingAt(Keys.queue(tenant).to()),
+                            1,
+                            Reader.Direction.ASCENDING);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Operation> claimFor(Reader snapshot, String tenant) {
+        int looked = 0;
+        for (Entry entry : snapshot.stream(Keys.queue(tenant))) {
+            if (looked++ == LOOK_MAX) {
+                break;
+            }
+            if (types.kinds().contains(entry.tuple().string(0))) {
+                OperationId id = Keys.lastId(entry.key());
+                Optional<Operation> claimed =
+                        operationsContext
+                                .runIsolated(
+                                        "Queue entry " + entry.key(),
+                                        () ->
+                                                operationsContext
+                                                        .store()
+                                                        .transact(tx -> claim(tx, id)))
+                                .flatMap(operation -> operation);
+                if (claimed.isPresent()) {
+                    return claimed;
                 }
             }
         }
@@ -76,7 +111,7 @@ public final class Claims {
                 .map(ready -> claim(transaction, ready));
     }
 
-    private Operation claim(Transaction transaction, Operation ready) {
+    Operation claim(Transaction transaction, Operation ready) {
         var now = operationsContext.records().now();
         Operation.Journal journal = ready.journal().claimed(now);
         var lease = new Lease(instance, incarnation, journal.epoch());

@@ -17,7 +17,6 @@ import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +76,8 @@ public final class DueSchedules {
         }
         Optional<Operation> last = last(transaction, schedule);
         Schedule.ScheduleState scheduleState =
-                afterResult(schedule.course(), last).at(next(schedule, now));
+                afterResult(schedule.course(), last)
+                        .at(schedule.plan().next(schedule.course().next(), now));
         boolean left = schedule.plan().overlap() == Schedule.Overlap.SKIP && open(last);
         if (scheduleState.failures() >= schedule.plan().failuresMax()) {
             scheduleState =
@@ -121,14 +121,6 @@ public final class DueSchedules {
                         .orElse(scheduleState.failures());
         return new Schedule.ScheduleState(
                 scheduleState.next(), scheduleState.paused(), failures, scheduleState.last());
-    }
-
-    /** The first run after the current time. */
-    private static Instant next(Schedule schedule, Instant now) {
-        Duration every = schedule.plan().every();
-        Instant due = schedule.course().next();
-        long turns = Duration.between(due, now).dividedBy(every) + 1;
-        return due.plus(every.multipliedBy(turns));
     }
 
     private <Q> OperationId create(

@@ -3,6 +3,7 @@ package dev.hedgerow.operations.runner;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Status;
+import dev.hedgerow.operations.record.Dependencies;
 import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.OperationsContext;
 import dev.hedgerow.operations.record.Records;
@@ -18,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Handles due timers: retries, deadlines and retention. */
+/** Handles due timers: retries, prerequisites, deadlines and retention. */
 public final class Timers {
     private static final int BATCH = 256;
 
@@ -87,20 +88,24 @@ public final class Timers {
         switch (operation.status()) {
             case Status.Ended _ -> {
                 if (timer.key().tuple().number(1)
-                        <= operationsContext.store().expiryTime().toEpochMilli()) {
+                                <= operationsContext.store().expiryTime().toEpochMilli()
+                        && Dependencies.dependents(transaction, operation.id()).isEmpty()) {
                     operationsContext.records().purge(transaction, operation);
                 }
             }
             case Status.Waiting _, Status.Ready _ when late ->
                     operationsContext.endings().expired(transaction, operation, "deadline");
-            case Status.Waiting _ -> backOffIsOver(transaction, operation);
+            case Status.Waiting _ -> waitIsOver(transaction, operation);
             case Status.Ready _, Status.Running _ ->
                     throw new IllegalStateException("no timer belongs to " + operation.status());
         }
         return true;
     }
 
-    private void backOffIsOver(Transaction transaction, Operation operation) {
+    private void waitIsOver(Transaction transaction, Operation operation) {
+        if (!Dependencies.pass(transaction, operationsContext, operation)) {
+            return;
+        }
         if (TargetQueues.blocked(transaction, operation)) {
             var forTargets = new Status.Waiting(Optional.empty());
             operationsContext

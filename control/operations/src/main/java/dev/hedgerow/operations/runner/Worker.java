@@ -76,7 +76,7 @@ public final class Worker implements Runnable {
             failpoints.reached(RunnerFailpoint.CLAIMED);
             Optional<RunOutcome> ending = run(operation, claim);
             failpoints.reached(RunnerFailpoint.ENDING);
-            ending.ifPresent(end -> record(claim, end));
+            ending.ifPresent(end -> record(operationsContext, claim, end));
             failpoints.reached(RunnerFailpoint.ENDED);
         } catch (RuntimeException e) {
             notRecorded(claim, e);
@@ -89,7 +89,7 @@ public final class Worker implements Runnable {
      * The record says that the operation runs, but its lease is not renewed. Another worker takes
      * over.
      */
-    private static void notRecorded(Claim claim, RuntimeException cause) {
+    static void notRecorded(Claim claim, RuntimeException cause) {
         if (claim.hint() == Claim.Hint.LOST) {
             LOG.log(Level.INFO, "{0} was taken over while it ran here", claim.id());
         } else {
@@ -97,7 +97,7 @@ public final class Worker implements Runnable {
         }
     }
 
-    private void record(Claim claim, RunOutcome runOutcome) {
+    static void record(OperationsContext operationsContext, Claim claim, RunOutcome runOutcome) {
         operationsContext
                 .store()
                 .transact(tx -> {

@@ -1,22 +1,18 @@
 package dev.hedgerow.server.csv;
 
 import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.egress.HttpSockets;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The body of a {@code GET} in HTTP/1.0 (RFC 1945), which has no chunks. While it waits, the query
@@ -25,7 +21,6 @@ import javax.net.ssl.SSLSocketFactory;
 final class Download extends InputStream {
     private static final int REDIRECTS_MAX = 5;
     private static final int HEAD_MAX = 64 << 10;
-    private static final int CONNECT_MILLIS = 5_000;
     private static final int POLL_MILLIS = 200;
 
     private final ResourceAccount account;
@@ -92,34 +87,9 @@ final class Download extends InputStream {
     }
 
     private int connect(URI url, AllowedHosts hosts) throws IOException {
-        InetSocketAddress address =
-                hosts.resolve(
-                        url.getHost(), url.getPort(), url.getScheme().equals("https") ? 443 : 80);
-        socket.connect(address, CONNECT_MILLIS);
-        if (url.getScheme().equals("https")) {
-            var secure =
-                    (SSLSocket)
-                            ((SSLSocketFactory) SSLSocketFactory.getDefault())
-                                    .createSocket(socket, url.getHost(), address.getPort(), true);
-            socket = secure;
-            SSLParameters parameters = secure.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secure.setSSLParameters(parameters);
-            secure.setSoTimeout(CONNECT_MILLIS);
-            secure.startHandshake();
-        }
+        socket = HttpSockets.connect(socket, url, hosts);
         socket.setSoTimeout(POLL_MILLIS);
-        URI ascii = URI.create(url.toASCIIString());
-        String target =
-                (ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath())
-                        + (ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery());
-        byte[] request =
-                ("GET "
-                                + target
-                                + " HTTP/1.0\r\nHost: "
-                                + ascii.getRawAuthority()
-                                + "\r\nUser-Agent: Hedgerow\r\nAccept-Encoding: identity\r\n\r\n")
-                        .getBytes(StandardCharsets.US_ASCII);
+        byte[] request = HttpSockets.head("GET", url, "1.0", "Accept-Encoding: identity");
         socket.getOutputStream().write(request);
         return request.length;
     }

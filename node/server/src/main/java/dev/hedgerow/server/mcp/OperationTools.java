@@ -2,6 +2,8 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import dev.hedgerow.server.mcp.ToolAnswer.Started;
 import java.time.Duration;
@@ -17,6 +19,7 @@ final class OperationTools {
     private static final Duration BETWEEN_READS = Duration.ofMillis(200);
     private static final int WAIT_SECONDS = 20;
     private static final int LISTED_MAX = 50;
+    private static final int LEASE_SECONDS = 300;
 
     private final Clock clock;
 
@@ -100,6 +103,8 @@ final class OperationTools {
         String path = call.ofGraph("/release");
         return switch (action) {
             case "status" -> status(call.get(path, Map.of("branch", call.optional("branch"))));
+            case "lock" -> lock(call);
+            case "unlock" -> unlock(call);
             case "prepare" -> prepare(call);
             default ->
                     status(
@@ -113,6 +118,30 @@ final class OperationTools {
                                             "commit",
                                             call.optional("commit"))));
         };
+    }
+
+    private static ToolAnswer lock(ToolCall call) {
+        Map<String, Object> lock =
+                call.post(
+                        call.ofGraph("/lock"),
+                        Map.of(
+                                "holder",
+                                call.optional("holder"),
+                                "leaseMs",
+                                Optional.of(1000L * call.number("seconds", LEASE_SECONDS))));
+        var content = ReadTools.fields(lock, "graph", "held");
+        content.put("lock_token", lock.get("token"));
+        return new Content(content);
+    }
+
+    /** Without a token, the route would break the lock of another holder. */
+    private static ToolAnswer unlock(ToolCall call) {
+        if (call.optional("lock_token").isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The action unlock needs the lock_token that the action lock returned");
+        }
+        return new Content(ReadTools.fields(call.delete(call.ofGraph("/lock")), "graph"));
     }
 
     private static ToolAnswer status(Map<String, Object> release) {

@@ -70,10 +70,16 @@ record ToolCall(
         return requests.send(new LocalRequest("POST", path, headers(), Optional.of(body)));
     }
 
+    Map<String, Object> delete(String path) {
+        return requests.send(new LocalRequest("DELETE", path, headers(), Optional.empty()));
+    }
+
     private Map<String, String> headers() {
         var headers = new LinkedHashMap<String, String>();
         headers.put("authorization", "Bearer " + caller.token());
         optional(KEY).or(caller::key).ifPresent(key -> headers.put("idempotency-key", key));
+        optional("lock_token")
+                .ifPresent(token -> headers.put("x-materialization-lock-token", token));
         return headers;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.S3Service;
 import dev.hedgerow.kernel.LocalPaths;
@@ -14,8 +15,14 @@ record EgressReader(ConfigurationReader reader, Path data) {
     NodeConfiguration.EgressSettings read() {
         var s3 = new S3Service(s3());
         return new NodeConfiguration.EgressSettings(
+                hosts(NodeOption.WEBHOOK_HOSTS),
                 locations(NodeOption.SOURCE_LOCATIONS, s3),
                 locations(NodeOption.EXPORT_LOCATIONS, s3));
+    }
+
+    private AllowedHosts hosts(NodeOption option) {
+        return reader.parsed(option, _ -> new AllowedHosts(option.key(), reader.list(option)))
+                .orElseGet(() -> new AllowedHosts(option.key(), List.of()));
     }
 
     private S3Service.Settings s3() {

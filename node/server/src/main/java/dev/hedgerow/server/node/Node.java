@@ -29,6 +29,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.csv.CsvFiles;
+import dev.hedgerow.service.AutomationUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
@@ -115,6 +116,7 @@ public final class Node implements AutoCloseable {
         }
         tables.scheduleMaintenance();
         useCases.storage().scheduleExpiry();
+        useCases.automation().startSensor();
         runner = runner(operations, configuration);
         runner.start(identity.instance(), identity.incarnation());
         var deleted = new DeletedGraphs(store, graphs);
@@ -128,6 +130,7 @@ public final class Node implements AutoCloseable {
     private static Egress egress(NodeConfiguration configuration) {
         return new Egress(
                 new Secrets(ClusterSetup.secretOf(configuration.data())),
+                configuration.egress().webhookHosts(),
                 configuration.egress().sourceLocations(),
                 configuration.egress().exportLocations());
     }
@@ -315,6 +318,18 @@ public final class Node implements AutoCloseable {
         FunctionCounter.builder("hedgerow.embedding.failures", models, Models::failures)
                 .description("Calls in which an embedding model has failed")
                 .register(registry);
+        FunctionCounter.builder(
+                        "hedgerow.webhook.deliveries",
+                        useCases.automation(),
+                        AutomationUseCases::delivered)
+                .description("Events that receivers of webhooks have accepted")
+                .register(registry);
+        FunctionCounter.builder(
+                        "hedgerow.webhook.failures",
+                        useCases.automation(),
+                        AutomationUseCases::failedDeliveries)
+                .description("Attempts to deliver an event that have failed")
+                .register(registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, volumeId, environment);
     }
@@ -328,6 +343,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.close();
+        useCases.automation().stopSensor();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);
         models.close();

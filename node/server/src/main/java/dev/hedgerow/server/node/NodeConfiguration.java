@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.service.UseCases.Quotas;
@@ -35,7 +36,9 @@ public record NodeConfiguration(
         EgressSettings egress) {
     /** What the node may reach outside itself. */
     public record EgressSettings(
-            AllowedLocations sourceLocations, AllowedLocations exportLocations) {}
+            AllowedHosts webhookHosts,
+            AllowedLocations sourceLocations,
+            AllowedLocations exportLocations) {}
 
     /**
      * How the node joins a cluster.

@@ -79,6 +79,11 @@ public enum NodeOption {
             "1000",
             "0 to 3600000",
             "The node logs queries that take at least so many milliseconds, without the values of their parameters."),
+    WEBHOOK_HOSTS(
+            "webhook-hosts",
+            "none",
+            "HOST or HOST:PORT, with commas",
+            "The hosts to which webhooks can post. A name with a private or loopback address needs that address in the list too."),
     CSV_FOLDERS(
             "csv-folders",
             "none",

@@ -122,7 +122,8 @@ final class BranchRoutes {
                         0,
                         0,
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
     }
 
     private Reply tags(Call call) {

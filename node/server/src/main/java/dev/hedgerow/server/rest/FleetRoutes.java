@@ -1,6 +1,7 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Instance;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.kernel.GraphId;
@@ -10,6 +11,7 @@ import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
 import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.rest.view.OperationViews;
 import dev.hedgerow.service.ClusterUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.List;
@@ -45,7 +47,11 @@ final class FleetRoutes {
                 new Instance.Page(
                         page.items().stream()
                                 .map(each ->
-                                        instance(each, fleet().volumesOf(principal, each.id())))
+                                        instance(
+                                                each,
+                                                fleet().volumesOf(principal, each.id()),
+                                                fleet().lastOperation(principal, each.id())
+                                                        .map(OperationViews::withoutSteps)))
                                 .toList(),
                         page.next()));
     }
@@ -67,7 +73,9 @@ final class FleetRoutes {
     }
 
     private static Instance instance(
-            dev.hedgerow.fleet.Instance instance, List<dev.hedgerow.fleet.Volume> volumes) {
+            dev.hedgerow.fleet.Instance instance,
+            List<dev.hedgerow.fleet.Volume> volumes,
+            Optional<Operation> last) {
         var spec = instance.spec();
         var capacity = spec.capacity();
         return new Instance(
@@ -81,7 +89,8 @@ final class FleetRoutes {
                                 capacity.graphs(), capacity.bytes(), capacity.memoryBytes())),
                 Optional.of(ResponseFormats.time(instance.beat())),
                 instance.epoch(),
-                volumes.stream().map(each -> each.id().value()).toList());
+                volumes.stream().map(each -> each.id().value()).toList(),
+                last);
     }
 
     private static Volume volume(ClusterUseCases.VolumeUsage volumeUsage) {

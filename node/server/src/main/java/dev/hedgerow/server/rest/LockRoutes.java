@@ -34,7 +34,12 @@ final class LockRoutes {
 
     /** The token of a lock that the caller holds. */
     static Optional<String> token(Call call) {
-        return call.header("X-Materialization-Lock-Token").filter(text -> !text.isBlank());
+        Optional<String> token = call.header("X-Materialization-Lock-Token");
+        // a script with an unset variable must not break the lock of another holder
+        if (token.filter(String::isBlank).isPresent()) {
+            throw Call.invalid("The token of the materialization lock is empty");
+        }
+        return token;
     }
 
     private Reply show(Call call) {

@@ -390,12 +390,16 @@ tools:
       Readers of a branch see its newest commit, or the release that pins a commit. `status` compares both, `prepare`
       reads the graph into memory (an operation), `promote` pins a commit, `rollback` returns to the release before, and
       `follow` removes the pin. Check a commit with `query` and its id before you promote it.
+      `lock` takes the materialization lock, so that nobody else changes releases; with `lock_token` it renews it. `unlock` ends it.
     effect: destroy
     input:
       graph: {is: graph}
-      action: {type: string, enum: [status, prepare, promote, rollback, follow]}
+      action: {type: string, enum: [status, prepare, promote, rollback, follow, lock, unlock]}
       branch: {is: branch, optional: true}
       commit: {type: string, optional: true, description: "For promote: the commit to pin; the newest one by default"}
+      holder: {type: string, optional: true, description: "For lock: names your activity"}
+      seconds: {type: integer, minimum: 1, maximum: 3600, optional: true, description: "For lock: the lease; 300 by default"}
+      lock_token: {type: string, optional: true, description: "From lock; needed while you hold it"}
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}
@@ -403,4 +407,6 @@ tools:
       freshness: {type: object, optional: true}
       release: {type: object, optional: true}
       operation: {type: string, optional: true}
+      held: {type: object, optional: true}
+      lock_token: {type: string, optional: true}
       next_step: {is: next_step, optional: true}

@@ -1087,6 +1087,94 @@ paths:
       responses:
         "200": {description: The operations, content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}}
         default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [operations]
+      operationId: startOperations
+      description: Queues tasks that can wait for each other and for existing operations. A cycle is rejected.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/StartOperations"}}}}
+      responses:
+        "202": {description: The operations, content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [operations]
+      operationId: listSchedules
+      description: Ordered by name.
+      responses:
+        "200": {description: The schedules, content: {application/json: {schema: {$ref: "#/components/schemas/Schedules"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}:
+    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
+    put:
+      tags: [operations]
+      operationId: putSchedule
+      description: Creates or replaces a schedule. Needs the right to administer.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutSchedule"}}}}
+      responses:
+        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [operations]
+      operationId: deleteSchedule
+      description: Its operations continue.
+      responses:
+        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}/pause:
+    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
+    post:
+      tags: [operations]
+      operationId: pauseSchedule
+      description: Suspends its runs.
+      responses:
+        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}/resume:
+    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
+    post:
+      tags: [operations]
+      operationId: resumeSchedule
+      description: Continues its runs, and resets its count of failures.
+      responses:
+        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks:
+    get:
+      tags: [operations]
+      operationId: listWebhooks
+      description: Needs the right to administer all graphs.
+      responses:
+        "200": {description: The webhooks, content: {application/json: {schema: {$ref: "#/components/schemas/Webhooks"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks/{name}:
+    parameters: [{name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
+    put:
+      tags: [operations]
+      operationId: putWebhook
+      description: Creates or replaces a webhook, with a new secret. The setting `webhook-hosts` must allow its host.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutWebhook"}}}}
+      responses:
+        "200": {description: The webhook, content: {application/json: {schema: {$ref: "#/components/schemas/Webhook"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [operations]
+      operationId: deleteWebhook
+      description: Its queued events are not sent.
+      responses:
+        "200": {description: The webhook, content: {application/json: {schema: {$ref: "#/components/schemas/Webhook"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks/{name}/test:
+    parameters: [{name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
+    post:
+      tags: [operations]
+      operationId: testWebhook
+      description: Queues the event `webhook.test`.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/operations/{operation}:
     parameters: [{$ref: "#/components/parameters/operation"}]
     get:
@@ -1602,6 +1690,7 @@ components:
         behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 1,000"}
         last: {$ref: "#/components/schemas/Commit", description: "Its newest commit"}
         may: {type: array, items: {type: string, enum: [write, merge]}, description: "What the caller may do"}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
     BranchPage:
       description: "A page of branches. `next` is the position of the next page, empty on the last one."
       type: object
@@ -2232,6 +2321,7 @@ components:
         heartbeatAt: {type: string, format: date-time}
         epoch: {type: integer}
         volumes: {type: array, items: {type: string}}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
     InstancePage:
       description: "A page of instances. `next` is the position of the next page, empty on the last one."
       type: object
@@ -2451,7 +2541,7 @@ components:
     Operation:
       description: "A durable operation with its steps."
       type: object
-      required: [id, kind, state, lane, targets, attempt, cancelRequested, actor, tenant, createdAt, steps, blockedBy]
+      required: [id, kind, state, lane, targets, attempt, cancelRequested, actor, tenant, createdAt, steps, blockedBy, runsAfter, dependsOn, attached]
       properties:
         id: {type: string}
         kind: {type: string, examples: [warm]}
@@ -2471,7 +2561,10 @@ components:
         endedAt: {type: string, format: date-time}
         steps: {type: array, items: {$ref: "#/components/schemas/Step"}}
         progress: {$ref: "#/components/schemas/Progress"}
-        blockedBy: {type: array, items: {$ref: "#/components/schemas/Blocker"}, description: "The earlier operations on its targets for which it waits"}
+        blockedBy: {type: array, items: {$ref: "#/components/schemas/Blocker"}, description: "The earlier operations for which it waits now"}
+        runsAfter: {type: array, items: {type: string}, description: "Operations that must end before it starts"}
+        dependsOn: {type: array, items: {type: string}, description: "Operations that must succeed before it starts"}
+        attached: {type: boolean, description: "Whether it runs as part of a request, like a load; then it cannot be retried"}
     OperationError:
       description: "The reason of a failure, and the step in which it happened."
       type: object
@@ -2629,6 +2722,27 @@ components:
         target: {type: string}
         rows: {type: integer, description: "The number of rows with a value"}
         matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
+    PutSchedule:
+      description: "A request to run an action regularly, with either an interval or a cron expression."
+      type: object
+      required: [action]
+      properties:
+        action: {type: string}
+        branch: {type: string}
+        everyMs: {type: integer, minimum: 1000}
+        cron: {type: string, examples: ["0 3 * * *"], description: "Minute, hour, day, month and weekday, as in crontab"}
+        zone: {type: string, description: "Of `cron`; default: UTC"}
+      additionalProperties: false
+    PutWebhook:
+      description: "A request to post events to a URL."
+      type: object
+      required: [url, events]
+      properties:
+        url: {type: string, maxLength: 2000}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
+        graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
+        branch: {type: string, description: "For `branch.committed`; default: `main`"}
+      additionalProperties: false
     Query:
       description: "A Cypher query. One that changes the graph makes one commit."
       type: object
@@ -2955,6 +3069,29 @@ components:
         kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
         description: {type: string, maxLength: 2000}
       additionalProperties: false
+    Schedule:
+      description: "An action that runs regularly."
+      type: object
+      required: [graph, name, action, paused, failures, actor]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        action: {type: string}
+        branch: {type: string}
+        everyMs: {type: integer}
+        cron: {type: string}
+        zone: {type: string}
+        paused: {type: boolean}
+        nextAt: {type: string, format: date-time, description: "Absent while it is paused"}
+        failures: {type: integer, description: "Consecutive ones; ten pause it"}
+        actor: {type: string}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+    Schedules:
+      description: "The schedules of a graph."
+      type: object
+      required: [schedules]
+      properties:
+        schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
     Schema:
       description: "A graph's schema at a commit."
       type: object
@@ -3094,6 +3231,13 @@ components:
         at: {type: string, description: "A view; main by default"}
         format: {type: string, description: "`parquet`, which is the default, or `csv`"}
       additionalProperties: false
+    StartOperations:
+      description: "Tasks that are queued together, or not at all."
+      type: object
+      required: [tasks]
+      properties:
+        tasks: {type: array, items: {$ref: "#/components/schemas/Task"}, minItems: 1, maxItems: 100}
+      additionalProperties: false
     Statistics:
       description: "The time to run the query, and from request to response."
       type: object
@@ -3140,6 +3284,19 @@ components:
         id: {type: string}
         mode: {type: string, enum: [exclusive, shared]}
         name: {type: string, description: "The name of the graph, while it exists"}
+    Task:
+      description: "An action that runs as an operation."
+      type: object
+      required: [action, graph]
+      properties:
+        name: {type: string, description: "By which other tasks of the request refer to it; default: the action"}
+        action: {type: string, examples: [promote, warm, compact]}
+        graph: {type: string}
+        branch: {type: string}
+        runsAfter: {type: array, items: {type: string}, description: "Tasks, or ids of operations, that must end first"}
+        dependsOn: {type: array, items: {type: string}, description: "Tasks, or ids of operations, that must succeed first"}
+        maxWaitMs: {type: integer, minimum: 1, maximum: 604800000, default: 86400000, description: "How long it waits for these before it fails"}
+      additionalProperties: false
     Token:
       description: "An access token."
       type: object
@@ -3218,6 +3375,24 @@ components:
       properties:
         volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
         next: {type: string}
+    Webhook:
+      description: "A receiver of events."
+      type: object
+      required: [name, origin, events]
+      properties:
+        name: {type: string}
+        origin: {type: string, description: "Scheme, host and port of its URL, whose rest can be a credential"}
+        events: {type: array, items: {type: string}}
+        graph: {type: string}
+        branch: {type: string}
+        secret: {type: string, description: "Verifies signatures; only the response that creates it has it"}
+        lastOperation: {$ref: "#/components/schemas/Operation", description: "The newest delivery"}
+    Webhooks:
+      description: "The webhooks of a tenant."
+      type: object
+      required: [webhooks]
+      properties:
+        webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
     WriteResult:
       description: "The result of a write: its commit and the changed rows."
       type: object

@@ -91,6 +91,7 @@ class IdempotencyTest {
                 Map.of("folder", folder.resolve("one").toString()),
                 Map.of("folder", folder.resolve("other").toString()));
         tokens(writes);
+        automation(writes);
 
         tables(writes);
         server.towns("spare");
@@ -137,6 +138,19 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/branches/{branch}",
                 new Write(towns + "/branches/old", null, towns + "/branches/made", null));
+    }
+
+    private void automation(Map<String, Write> writes) {
+        put(
+                writes,
+                "POST /v1/operations",
+                "/v1/operations",
+                Requests.task("warm", "towns"),
+                Requests.task("compact", "towns"));
+        server.ask(server.token(), "PUT", "/v1/webhooks/one", Requests.WEBHOOK);
+        writes.put(
+                "POST /v1/webhooks/{name}/test",
+                new Write("/v1/webhooks/one/test", "", "/v1/webhooks/other/test", ""));
     }
 
     private void tokens(Map<String, Write> writes) {
@@ -403,17 +417,22 @@ class IdempotencyTest {
 
     /** Waits for the end of an operation, because its state changes between two responses. */
     private void settle(String route, LiveServer.Answer first) {
-        if (first.status() == 202) {
-            JsonNode document = first.json();
+        // a delivery to a closed port is retried for hours
+        if (first.status() == 202 && !route.contains("webhooks")) {
+            JsonNode document = single(first);
             server.ended(
                     document.path("operation").path("id").asString(document.path("id").asString()));
         }
         assertThat(first.body()).as(route).startsWith("{");
     }
 
+    private static JsonNode single(LiveServer.Answer answer) {
+        return answer.json().has("operations") ? answer.json().at("/operations/0") : answer.json();
+    }
+
     /** The response without values that change with time or are returned only once. */
     private static JsonNode lasting(LiveServer.Answer answer) {
-        var json = (ObjectNode) answer.json();
+        var json = (ObjectNode) single(answer);
         if (json.path("operation").isObject()) {
             json.set("operation", json.get("operation").get("id"));
         }

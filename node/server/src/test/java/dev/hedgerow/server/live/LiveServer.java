@@ -247,6 +247,8 @@ final class LiveServer implements AutoCloseable {
                         List.of(
                                 "--data",
                                 data.toString(),
+                                "--webhook-hosts",
+                                "127.0.0.1:1",
                                 "--source-locations",
                                 files,
                                 "--export-locations",

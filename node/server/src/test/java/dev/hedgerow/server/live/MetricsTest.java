@@ -98,6 +98,7 @@ class MetricsTest {
                             "hedgerow_store_bytes",
                             "hedgerow_embedding_texts_total",
                             "hedgerow_embedding_failures_total",
+                            "hedgerow_webhook_failures_total",
                             "hedgerow_http_requests_running",
                             "jvm_memory_used_bytes",
                             "process_uptime_seconds")) {

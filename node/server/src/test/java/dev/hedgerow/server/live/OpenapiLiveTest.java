@@ -205,6 +205,7 @@ class OpenapiLiveTest {
             branches();
             imports();
             queries();
+            automation();
             access();
             node();
             failures();
@@ -378,6 +379,23 @@ class OpenapiLiveTest {
             server.post("/v1/graphs", Map.of("name", "open"));
             server.post("/v1/graphs/open/branches", Map.of("name", "try"));
             recorded("unifyDuplicates", server.post("/v1/graphs/open/merge/unify", merge));
+        }
+
+        private void automation() {
+            recorded(
+                    "startOperations",
+                    server.post("/v1/operations", Requests.task("warm", "tour")));
+            String schedule = "/v1/graphs/tour/schedules/leap";
+            recorded("putSchedule", server.ask(server.token(), "PUT", schedule, Requests.SCHEDULE));
+            recorded("pauseSchedule", server.post(schedule + "/pause", ""));
+            recorded("resumeSchedule", server.post(schedule + "/resume", ""));
+            recorded("listSchedules", server.get("/v1/graphs/tour/schedules"));
+            recorded("deleteSchedule", server.delete(schedule));
+            String webhook = "/v1/webhooks/one";
+            recorded("putWebhook", server.ask(server.token(), "PUT", webhook, Requests.WEBHOOK));
+            recorded("testWebhook", server.post(webhook + "/test", ""));
+            recorded("listWebhooks", server.get("/v1/webhooks"));
+            recorded("deleteWebhook", server.delete(webhook));
         }
 
         private void queries() {

@@ -30,6 +30,10 @@ final class ReadOnly {
     static final Set<String> REPEATABLE =
             Set.of(
                     "/v1/graphs/{graph}/lock",
+                    "/v1/graphs/{graph}/schedules/{name}",
+                    "/v1/graphs/{graph}/schedules/{name}/pause",
+                    "/v1/graphs/{graph}/schedules/{name}/resume",
+                    "/v1/webhooks/{name}",
                     "/v1/imports/{import}",
                     "/v1/imports/{import}/files/{file}",
                     "/v1/imports/{import}/proposal",

@@ -23,6 +23,12 @@ final class Requests {
     static final Map<String, Object> GQ =
             Map.of("text", "query codes() { match { $t: Town } return { $t.code } }", "edition", 2);
 
+    static final Map<String, Object> SCHEDULE = Map.of("action", "warm", "cron", "0 3 29 2 *");
+
+    /** Its host is allowed, but nothing listens there. */
+    static final Map<String, Object> WEBHOOK =
+            Map.of("url", "http://127.0.0.1:1", "events", List.of("graph.stale"));
+
     static final Map<String, Object> BODIES = bodies();
 
     private Requests() {}
@@ -71,6 +77,7 @@ final class Requests {
         bodies.put("POST /v1/schema/plan", Map.of("graphs", "*", "schema", more));
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
+        automation(bodies);
         bodies.put(graph + "/compact", "");
         bodies.put(graph + "/export", Map.of("to", "not/absolute"));
         bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
@@ -99,5 +106,19 @@ final class Requests {
 
     private static Map<String, Object> town(String code) {
         return Map.of("type", "Town", "data", Map.of("code", code));
+    }
+
+    private static void automation(Map<String, Object> bodies) {
+        String schedule = "/v1/graphs/{graph}/schedules/{name}";
+        bodies.put("POST /v1/operations", task("warm", "open"));
+        bodies.put("PUT " + schedule, SCHEDULE);
+        bodies.put("POST " + schedule + "/pause", "");
+        bodies.put("POST " + schedule + "/resume", "");
+        bodies.put("PUT /v1/webhooks/{name}", WEBHOOK);
+        bodies.put("POST /v1/webhooks/{name}/test", "");
+    }
+
+    static Map<String, Object> task(String action, String graph) {
+        return Map.of("tasks", List.of(Map.of("action", action, "graph", graph)));
     }
 }

@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
@@ -84,7 +85,9 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
 
     @Override
     public List<Target> targets(Request request) {
-        return targets(request.graph());
+        var targets = new ArrayList<>(targets(request.graph()));
+        targets.add(RequestOperation.target(request.graph(), request.branch()));
+        return targets;
     }
 
     static List<Target> targets(String graph) {

@@ -13,6 +13,8 @@ import java.util.List;
  * Operation that removes the remains of a deleted graph: its open database, its files and its rows.
  */
 public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
+    public static final String KIND = "remove-graph";
+
     private final ServiceDependencies serviceDependencies;
 
     public RemoveGraph(ServiceDependencies serviceDependencies) {
@@ -34,7 +36,7 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
 
     @Override
     public String kind() {
-        return "remove-graph";
+        return KIND;
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.automation.Webhook;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -49,7 +50,8 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     public record Request() {}
 
     /**
-     * Deletes a graph and cancels its operations. Returns the operation that frees its memory.
+     * Deletes a graph, pauses its schedules and cancels its operations. Returns the operation that
+     * frees its memory.
      *
      * @throws HedgerowException LOCKED during an erasure, which an undeleted graph would not have
      *     finished
@@ -72,6 +74,7 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     /** {@link #delete} that also cancels erasures. The caller then purges the graph. */
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
         deleted.delete(tx, graph.id());
+        new Schedules(parts.operations()).pauseGroup(tx, graph.id().value());
         var _ =
                 parts.operations()
                         .cancelAll(tx, Target.exclusive("graph", graph.id().value()), actor);
@@ -121,6 +124,10 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
 
     private void abandon(Transaction tx, CatalogEntry graph) {
         deleted.abandon(tx, graph);
+        new Schedules(parts.operations()).removeGroup(tx, graph.id().value());
+        Webhook.all(tx, graph.tenant()).stream()
+                .filter(webhook -> webhook.graph().equals(Optional.of(graph.id().value())))
+                .forEach(webhook -> webhook.delete(tx));
         var _ = parts.fleet().deallocate(tx, graph.id());
     }
 

@@ -13,6 +13,8 @@ import dev.hedgerow.service.ReviewUseCases.Return;
 import dev.hedgerow.service.ReviewUseCases.Review;
 import dev.hedgerow.service.ReviewUseCases.State;
 import dev.hedgerow.service.access.Digests;
+import dev.hedgerow.service.automation.EventType;
+import dev.hedgerow.service.automation.Events;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -116,7 +118,25 @@ public final class ReviewStore {
         return changed;
     }
 
-    public static void put(Transaction tx, GraphId graph, Review review) {
+    /** Writes a review. A new state, or a request for another commit, is an event. */
+    public static void put(Transaction tx, Events events, GraphId graph, Review review) {
+        if (find(tx, graph, review.id())
+                .filter(old ->
+                        old.state() == review.state() && old.commit().equals(review.commit()))
+                .isEmpty()) {
+            EventType type =
+                    switch (review.state()) {
+                        case OPEN -> EventType.REVIEW_OPENED;
+                        case RETURNED -> EventType.REVIEW_RETURNED;
+                        case MERGED -> EventType.REVIEW_MERGED;
+                        case CLOSED -> EventType.REVIEW_CLOSED;
+                    };
+            events.emit(
+                    tx,
+                    graph,
+                    type,
+                    Map.of("review", review.id(), "from", review.from(), "into", review.into()));
+        }
         Optional<End> end = review.end();
         Optional<Return> back = review.returned();
         tx.put(
@@ -151,7 +171,7 @@ public final class ReviewStore {
      *
      * @throws HedgerowException BRANCH_NOT_FOUND
      */
-    public static String ask(Transaction tx, Graph graph, Review asked) {
+    public static String ask(Transaction tx, Events events, Graph graph, Review asked) {
         for (String branch : List.of(asked.from(), asked.into())) {
             // the read conflicts with a deletion, which closes the reviews of the branch
             if (graph.findBranch(tx, branch).isEmpty()) {
@@ -176,19 +196,20 @@ public final class ReviewStore {
                                         known.returned(),
                                         Optional.empty()))
                         .orElse(asked);
-        put(tx, graph.id(), review);
+        put(tx, events, graph.id(), review);
         return review.id();
     }
 
     /** Records the merge of a review. Returns false if it had ended. */
-    public static boolean merged(Transaction tx, GraphId graph, String id, End end) {
+    public static boolean merged(Transaction tx, Events events, GraphId graph, String id, End end) {
         Optional<Review> open = find(tx, graph, id).filter(review -> review.state().isOpen());
-        open.ifPresent(review -> put(tx, graph, review.ended(State.MERGED, end)));
+        open.ifPresent(review -> put(tx, events, graph, review.ended(State.MERGED, end)));
         return open.isPresent();
     }
 
     /** Closes the reviews from and into a branch. */
-    public static void closeAll(Transaction tx, GraphId graph, String branch, End end) {
+    public static void closeAll(
+            Transaction tx, Events events, GraphId graph, String branch, End end) {
         var ids = new ArrayList<String>();
         for (Reader.Entry entry :
                 tx.stream(KeyRange.below(SERVICE, Tuple.of("open-review", graph.value())))) {
@@ -199,7 +220,8 @@ public final class ReviewStore {
         }
         ids.forEach(id ->
                 find(tx, graph, id)
-                        .ifPresent(review -> put(tx, graph, review.ended(State.CLOSED, end))));
+                        .ifPresent(
+                                review -> put(tx, events, graph, review.ended(State.CLOSED, end))));
     }
 
     /** The decisions about conflicts, by the id of the conflict. */

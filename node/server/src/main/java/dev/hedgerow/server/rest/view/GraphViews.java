@@ -193,7 +193,8 @@ public final class GraphViews {
                 details.ahead(),
                 details.behind(),
                 details.last().map(last -> commit(last, true)),
-                may);
+                may,
+                details.lastOperation().map(OperationViews::withoutSteps));
     }
 
     public static History.Commit commit(Commit commit, boolean readable) {

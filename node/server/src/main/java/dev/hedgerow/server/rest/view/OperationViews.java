@@ -4,6 +4,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationError;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.ProgressReport;
 import dev.hedgerow.operations.RecordedStep;
 import dev.hedgerow.operations.Status;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -77,7 +79,17 @@ public final class OperationViews {
                 ended(operation).map(ResponseFormats::time),
                 steps,
                 progress,
-                blockers);
+                blockers,
+                prerequisites(operation.origin(), Origin.Prerequisites::runsAfter),
+                prerequisites(operation.origin(), Origin.Prerequisites::dependsOn),
+                operation.work().attached());
+    }
+
+    private static List<String> prerequisites(
+            Origin origin, Function<Origin.Prerequisites, List<OperationId>> which) {
+        return origin.prerequisites().map(which).orElse(List.of()).stream()
+                .map(OperationId::value)
+                .toList();
     }
 
     private static Optional<Instant> ended(dev.hedgerow.operations.Operation operation) {

@@ -1,0 +1,83 @@
+package dev.hedgerow.cli.automation;
+
+import dev.hedgerow.api.Release;
+import dev.hedgerow.cli.command.TokenCommands.Durations;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.GraphLock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code lock}. */
+@Command(
+        name = "lock",
+        description = "Hold the materialization lock, so that nobody else changes releases")
+public final class LockCommands {
+    private final Session session;
+
+    public LockCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "show", description = "Show who holds the lock")
+    int show(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        return answer(lock(address).show());
+    }
+
+    @Command(name = "acquire", description = "Take the lock, and print its token")
+    int acquire(
+            @Parameters(paramLabel = "GRAPH") GraphAddress address,
+            @Parameters(paramLabel = "HOLDER", description = "Names your activity") String holder,
+            @Option(
+                            names = "--lease",
+                            paramLabel = "TIME",
+                            defaultValue = "5m",
+                            description = "At most 1h; default: 5m")
+                    String lease) {
+        return session.answer(
+                lock(address).acquire(holder, Durations.parse(lease)),
+                lock -> session.print(lock.token().orElseThrow()));
+    }
+
+    @Command(name = "renew", description = "Extend the lease from now on")
+    int renew(
+            @Parameters(paramLabel = "GRAPH") GraphAddress address,
+            @Parameters(paramLabel = "TOKEN") String token,
+            @Option(
+                            names = "--lease",
+                            paramLabel = "TIME",
+                            defaultValue = "5m",
+                            description = "At most 1h; default: 5m")
+                    String lease) {
+        return answer(lock(address).renew(token, Durations.parse(lease)));
+    }
+
+    @Command(name = "release", description = "Give the lock back")
+    int release(
+            @Parameters(paramLabel = "GRAPH") GraphAddress address,
+            @Parameters(paramLabel = "TOKEN") String token) {
+        return answer(lock(address).release(token));
+    }
+
+    @Command(name = "break", description = "Take the lock from its holder, as an administrator")
+    int breakLock(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        return answer(lock(address).breakLock());
+    }
+
+    private GraphLock lock(GraphAddress address) {
+        return session.node().graph(address.graph()).lock();
+    }
+
+    private int answer(Release.Lock lock) {
+        String state =
+                lock.held()
+                        .map(held ->
+                                "held by %s until %s"
+                                        .formatted(held.holder(), TextFormat.moment(held.until())))
+                        .orElse("free");
+        return session.answer(
+                lock, _ -> session.print("The lock of %s is %s".formatted(lock.graph(), state)));
+    }
+}

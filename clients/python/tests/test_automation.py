@@ -1,0 +1,46 @@
+"""Dependent operations, schedules, webhooks and the materialization lock."""
+
+from datetime import timedelta
+
+import pytest
+
+import hedgerow
+from hedgerow import Task
+
+
+def test_tasks_run_in_order(db: hedgerow.Client, shop: hedgerow.Graph) -> None:
+    promote, warm = db.start(
+        Task("promote", shop.name, depends_on=["warm"], max_wait=timedelta(hours=1)),
+        Task("warm", shop.name),
+    )
+    promote.wait()
+    assert warm.refresh().state == "succeeded"
+
+
+def test_lock_excludes_callers_without_its_token(shop: hedgerow.Graph) -> None:
+    with shop.lock("nightly") as lock:
+        with pytest.raises(hedgerow.ConflictError, match="nightly"):
+            shop.promote()
+        lock.renew()
+        shop.promote(lock_token=lock.token)
+    with pytest.raises(hedgerow.HedgerowError, match="is lost"):
+        shop.follow(lock_token=lock.token)
+    shop.follow()
+
+
+def test_schedule_is_paused_and_deleted(shop: hedgerow.Graph) -> None:
+    assert shop.schedules.set("daily", "warm", every=timedelta(days=1)).every_ms == 86_400_000
+    assert shop.schedules.pause("daily").next_at is None
+    assert (shop.schedules.resume("daily"),) == shop.schedules.list()
+    shop.schedules.delete("daily")
+    assert shop.schedules.list() == ()
+
+
+def test_webhook_shows_its_secret_once(db: hedgerow.Client) -> None:
+    assert db.webhooks.set("chat", "http://127.0.0.1:1/x", ["graph.stale"]).secret
+    delivery = db.webhooks.test("chat")
+    (listed,) = db.webhooks.list()
+    assert listed.secret is None
+    assert listed.last_operation
+    assert listed.last_operation.cancel().id == delivery.id
+    db.webhooks.delete("chat")

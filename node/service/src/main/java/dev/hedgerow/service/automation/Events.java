@@ -1,0 +1,132 @@
+package dev.hedgerow.service.automation;
+
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Status;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Queues events for the webhooks that subscribe to them. Events have ids, names and error codes,
+ * but no free text, which could quote rows.
+ */
+public final class Events {
+    private static final System.Logger LOG = System.getLogger(Events.class.getName());
+
+    private final ServiceDependencies parts;
+
+    public Events(ServiceDependencies parts) {
+        this.parts = parts;
+    }
+
+    /**
+     * The event is delivered if, and only if, the transaction commits. A deleted graph has no
+     * events.
+     */
+    public void emit(Transaction tx, GraphId graph, EventType type, Map<String, String> data) {
+        entry(tx, graph)
+                .ifPresent(entry -> emit(tx, entry.tenant(), Optional.of(entry), type, data));
+    }
+
+    Optional<CatalogEntry> entry(Reader reader, GraphId graph) {
+        try {
+            return Optional.of(parts.graphs().entry(reader, graph));
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    public void operationFailed(Transaction tx, Operation operation) {
+        if (operation.kind().equals(Delivery.KIND)) {
+            return;
+        }
+        Optional<CatalogEntry> graph =
+                operation.targets().stream()
+                        .map(Target::id)
+                        .filter(GraphId::matches)
+                        .findFirst()
+                        .flatMap(id -> entry(tx, new GraphId(id)));
+        Failure code =
+                operation.status() instanceof Status.Failed failed
+                        ? failed.fault().code()
+                        : Failure.DEADLINE_EXCEEDED;
+        emit(
+                tx,
+                operation.origin().tenant(),
+                graph,
+                EventType.OPERATION_FAILED,
+                Map.of(
+                        "operation",
+                        operation.id().value(),
+                        "kind",
+                        operation.kind(),
+                        "code",
+                        code.code()));
+    }
+
+    private void emit(
+            Transaction tx,
+            String tenant,
+            Optional<CatalogEntry> graph,
+            EventType type,
+            Map<String, String> data) {
+        for (Webhook webhook : Webhook.all(tx, tenant)) {
+            if (webhook.events().contains(type)
+                    && (webhook.graph().isEmpty()
+                            || webhook.graph().equals(graph.map(entry -> entry.id().value())))) {
+                try {
+                    var _ = send(tx, webhook, graph, type.word(), data);
+                } catch (HedgerowException e) {
+                    // a dead receiver must not stop the changes that it wants to hear of
+                    if (e.failure() != Failure.OVERLOADED) {
+                        throw e;
+                    }
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "The queue of the webhook {0} is full; an event {1} is dropped",
+                            webhook.name(),
+                            type.word());
+                }
+            }
+        }
+    }
+
+    /** Queues one delivery, whatever the webhook subscribes to. */
+    public OperationId send(
+            Transaction tx,
+            Webhook webhook,
+            Optional<CatalogEntry> graph,
+            String type,
+            Map<String, String> data) {
+        var fields = new TreeMap<>(data);
+        graph.ifPresent(entry ->
+                fields.putAll(Map.of("graph", entry.name(), "graphId", entry.id().value())));
+        var payload =
+                new Delivery.Payload(
+                        type, parts.environment().clock().instant().toString(), fields);
+        return parts.operations()
+                .enqueue(
+                        tx,
+                        new Delivery(parts),
+                        new Delivery.Request(
+                                webhook.id(),
+                                webhook.name(),
+                                "msg_" + new Ids(parts.environment()).body(),
+                                payload),
+                        Origin.of("webhooks", webhook.tenant()));
+    }
+}
