@@ -580,7 +580,8 @@ class Graph:
         self, action: str, branch: str, key: str | None, token: str | None, **given: str | None
     ) -> Release:
         body = {"action": action, "branch": branch, **{k: v for k, v in given.items() if v}}
-        call = Call("POST", self._path("release"), body=body, key=key or new_key(), lock_token=token)
+        key = key or new_key()
+        call = Call("POST", self._path("release"), body=body, key=key, lock_token=token)
         return build(Release, self._transport.json(call))
 
     def lock(self, holder: str, lease: timedelta = timedelta(minutes=5)) -> Lock:

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.admin.LauncherCommands;
 import dev.hedgerow.cli.admin.PlacementCommands;
 import dev.hedgerow.cli.admin.VolumeCommands;
 import dev.hedgerow.cli.agent.McpCommand;
+import dev.hedgerow.cli.analytics.AnalyzeCommand;
 import dev.hedgerow.cli.automation.LockCommands;
 import dev.hedgerow.cli.automation.ScheduleCommands;
 import dev.hedgerow.cli.automation.WebhookCommands;
@@ -93,6 +94,7 @@ final class CommandTree {
     /** The object whose annotated methods implement a top-level command. */
     private static Object holder(String name, Options options, Session session, CommandLine root) {
         return switch (name) {
+            case "analyze" -> new AnalyzeCommand(session);
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
             case "check" -> new CheckCommands(session);

@@ -364,6 +364,23 @@ class McpTest {
     }
 
     @Test
+    void releaseToolHoldsTheLock() {
+        var client = client(node.token().orElseThrow()).build();
+        String token =
+                content(call(client, "release", "action", "lock", "holder", "agent"))
+                        .get("lock_token")
+                        .asString();
+
+        for (String action : List.of("promote", "lock", "unlock")) {
+            assertThat(call(client, "release", "action", action).isError()).as(action).isTrue();
+            assertThat(call(client, "release", "action", action, "lock_token", token).isError())
+                    .as(action)
+                    .isNotEqualTo(true);
+        }
+        assertThat(graph.lock().show().held()).isEmpty();
+    }
+
+    @Test
     void operationIsATaskForClientsThatFollowTasks() {
         var mcp = person.mcp();
         JsonNode created =

@@ -86,6 +86,18 @@ final class PageExamplesTest {
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
     }
 
+    @Test
+    void pageAboutAlgorithmsWorksAsWritten(@TempDir Path files) throws IOException {
+        for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
+            Files.copy(FLIGHTS.resolve(file), files.resolve(file));
+        }
+        var examples = new ArrayList<>(examples("docs/analytics.md"));
+        examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
+
+        assertThat(examples).hasSizeGreaterThan(5);
+        assertThat(PageExamples.run(node, files, examples)).isEmpty();
+    }
+
     /** The pages use the schema of the first one, and the files of the second one. */
     @Test
     void pagesForUsersWorkAsWritten() throws IOException {

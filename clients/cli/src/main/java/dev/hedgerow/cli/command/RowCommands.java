@@ -206,7 +206,7 @@ public final class RowCommands {
         return values == null ? List.of() : values;
     }
 
-    static Load.Listener listener(ProgressBar progressBar) {
+    public static Load.Listener listener(ProgressBar progressBar) {
         return new Load.Listener() {
             @Override
             public void sent(long bytes, long total) {

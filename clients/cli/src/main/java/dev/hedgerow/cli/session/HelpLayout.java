@@ -20,7 +20,9 @@ public final class HelpLayout {
             List.of(
                     new Section("Getting started", "demo up import status use help version"),
                     new Section("Graphs and data", "graph schema load mutate update export erase"),
-                    new Section("Queries", "query stored gq shell search find node queries warm"),
+                    new Section(
+                            "Queries",
+                            "query stored gq shell search analyze find node queries warm"),
                     new Section(
                             "Versions",
                             "branch tag review check release freshness log diff history revert cherry-pick"),

@@ -93,6 +93,10 @@ public final class Call {
         memory.reserve(bytes);
     }
 
+    Reservation memory() {
+        return memory;
+    }
+
     void remark(String text) {
         remarks.accept(text);
     }

@@ -14,6 +14,7 @@ public interface Procedures {
     /** The procedures that every graph has, by name. */
     List<Procedure> BUILT_IN =
             Stream.of(
+                            AlgorithmProcedures.all(),
                             DatabaseProcedures.all(),
                             MetaProcedures.all(),
                             RuleProcedures.all(),

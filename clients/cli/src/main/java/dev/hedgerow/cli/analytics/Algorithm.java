@@ -1,0 +1,53 @@
+package dev.hedgerow.cli.analytics;
+
+import dev.hedgerow.cli.session.UsageErrors;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code analyze} computes. */
+enum Algorithm {
+    PAGE_RANK("pageRank", "score", "F64", "weight damping iterations"),
+    COMPONENTS("components", "component", "I64", ""),
+    LOUVAIN("louvain", "community", "I64", "weight"),
+    LABEL_PROPAGATION("labelPropagation", "community", "I64", "weight iterations");
+
+    final String procedure;
+    final String column;
+    final String type;
+    private final String options;
+
+    Algorithm(String procedure, String column, String type, String options) {
+        this.procedure = "hedgerow.algo." + procedure;
+        this.column = column;
+        this.type = type;
+        this.options = options;
+    }
+
+    static Algorithm of(String name, Optional<String> method) {
+        if (method.isPresent() && !name.equals("communities")) {
+            throw UsageErrors.of("Only communities has a --method");
+        }
+        return switch (name) {
+            case "pagerank" -> PAGE_RANK;
+            case "components" -> COMPONENTS;
+            case "communities" ->
+                    switch (method.orElse("louvain")) {
+                        case "louvain" -> LOUVAIN;
+                        case "label-propagation" -> LABEL_PROPAGATION;
+                        default -> throw UsageErrors.of("--method is louvain or label-propagation");
+                    };
+            default ->
+                    throw UsageErrors.of(
+                            "'%s' is not an algorithm: expected pagerank, components or communities"
+                                    .formatted(name));
+        };
+    }
+
+    boolean takes(String option) {
+        return List.of(("labels types " + options).split(" ", -1)).contains(option);
+    }
+
+    String defaultProperty() {
+        return this == PAGE_RANK ? "pagerank" : column;
+    }
+}

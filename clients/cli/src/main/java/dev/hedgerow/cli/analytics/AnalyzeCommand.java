@@ -1,0 +1,119 @@
+package dev.hedgerow.cli.analytics;
+
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.client.GraphClient;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code analyze}. */
+@Command(name = "analytics")
+public final class AnalyzeCommand {
+    private final Session session;
+
+    public AnalyzeCommand(Session session) {
+        this.session = session;
+    }
+
+    /**
+     * @param analyzed the commit on which the algorithm ran
+     */
+    record Result(String graph, String branch, String analyzed, String property, long nodes) {}
+
+    @Command(
+            name = "analyze",
+            description = "Write PageRank, components or communities to a new branch")
+    int analyze(
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address,
+            @Parameters(paramLabel = "pagerank|components|communities") String name,
+            @Option(names = "--labels", paramLabel = "A,B", description = "Default: all nodes")
+                    Optional<String> labels,
+            @Option(
+                            names = "--types",
+                            paramLabel = "R,S",
+                            description = "Default: all relationships")
+                    Optional<String> types,
+            @Option(names = "--weight", paramLabel = "PROPERTY", description = "Default: 1")
+                    Optional<String> weight,
+            @Option(names = "--damping", paramLabel = "D", description = "Default: 0.85")
+                    Optional<Double> damping,
+            @Option(names = "--iterations", paramLabel = "N", description = "At most so many")
+                    Optional<Long> iterations,
+            @Option(
+                            names = "--method",
+                            paramLabel = "NAME",
+                            description = "Of communities: louvain (default) or label-propagation")
+                    Optional<String> method,
+            @Option(
+                            names = "--branch",
+                            paramLabel = "NAME",
+                            description = "Default: analysis/PROPERTY")
+                    Optional<String> branch,
+            @Option(
+                            names = "--property",
+                            paramLabel = "NAME",
+                            description = "Default: pagerank, component or community")
+                    Optional<String> property)
+            throws IOException {
+        Algorithm algorithm = Algorithm.of(name, method);
+        var options = new LinkedHashMap<String, Object>();
+        labels.ifPresent(names -> options.put("labels", List.of(names.split(",", -1))));
+        types.ifPresent(names -> options.put("types", List.of(names.split(",", -1))));
+        weight.ifPresent(value -> options.put("weight", value));
+        damping.ifPresent(value -> options.put("damping", value));
+        iterations.ifPresent(value -> options.put("iterations", value));
+        Engine engine = new NodeEngine(session.node().graph(address.graph()));
+        String written = property.orElse(algorithm.defaultProperty());
+        return run(
+                engine, address, algorithm, options, branch.orElse("analysis/" + written), written);
+    }
+
+    /** The branch comes first: it pins the commit, and a missing right shows before the work. */
+    private int run(
+            Engine engine,
+            GraphAddress address,
+            Algorithm algorithm,
+            Map<String, Object> options,
+            String branch,
+            String property)
+            throws IOException {
+        for (String option : options.keySet()) {
+            if (!algorithm.takes(option)) {
+                throw UsageErrors.of("This algorithm takes no --" + option);
+            }
+        }
+        GraphClient graph = session.node().graph(address.graph());
+        String commit = graph.createBranch(branch, address.branch()).commit();
+        var bar = new ProgressBar(session.terminal(), session.environment().clock());
+        long nodes;
+        try {
+            var analysis =
+                    new Analysis(
+                            address.graph(),
+                            branch,
+                            graph.schema(Optional.of(branch)),
+                            algorithm,
+                            options);
+            nodes = new ResultBranch(session.node(), analysis, branch, property, bar).fill(engine);
+        } catch (IOException | RuntimeException e) {
+            graph.deleteBranch(branch);
+            throw e;
+        } finally {
+            bar.close();
+        }
+        return session.answer(
+                new Result(address.graph(), branch, commit, property, nodes),
+                _ ->
+                        session.print(
+                                "Wrote %s of %,d nodes to %s@%s"
+                                        .formatted(property, nodes, address.graph(), branch)));
+    }
+}

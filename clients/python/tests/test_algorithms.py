@@ -1,0 +1,161 @@
+"""The graph algorithms agree with NetworkX, on typed and on open graphs."""
+
+from __future__ import annotations
+
+import random
+import subprocess
+from collections import Counter
+from itertools import pairwise
+from typing import Any
+
+import networkx as nx
+import numpy as np
+import pytest
+from conftest import DISTRIBUTION, Node
+
+import hedgerow
+
+SCHEMA = """
+node N { k: I64 @key }
+node Pair { @key(day, name)  day: Date  name: String }
+node Keyless { note: String? }
+edge E: N -> N | Pair @multi { w: F64 }
+edge Other: N -> N
+"""
+CHOSEN = {"labels": ["N"], "types": ["E"]}
+
+
+def model() -> Any:
+    """Six clusters, with loops, parallel edges, zero weights, a hub, sinks and islands."""
+    chance = random.Random(38)
+    graph = nx.MultiDiGraph(nx.planted_partition_graph(6, 30, 0.1, 0.004, 38, directed=True))
+    graph.add_edges_from(chance.sample(list(graph.edges()), 40))
+    graph.add_edges_from([(3, 3), (180, 181), (182, 181), (183, 183)])
+    graph.add_edges_from((0, chance.randrange(60)) for _ in range(150))
+    graph.add_node(184)
+    for _, _, data in graph.edges(data=True):
+        data["w"] = chance.randrange(20) / 4
+    return graph
+
+
+MODEL = model()
+
+
+@pytest.fixture(scope="module", params=["typed", "open"])
+def graph(db: hedgerow.Client, request: pytest.FixtureRequest) -> hedgerow.Graph:
+    """The model is at the tag v1, beside rows that the options leave out."""
+    made = db.create_graph(f"algo-{request.param}", SCHEMA if request.param == "typed" else None)
+    # MERGE derives the ids of an open graph from the values, so ties break alike in every run
+    made.query("UNWIND range(190, 0, -1) AS k MERGE (:N {k: k})")
+    made.query("MATCH (n:N) WHERE n.k > 184 DELETE n")
+    made.query(
+        "UNWIND $edges AS e MATCH (a:N {k: e[0]}), (b:N {k: e[1]}) CREATE (a)-[:E {w: e[2]}]->(b)",
+        {"edges": [list(each) for each in MODEL.edges(data="w")]},
+    )
+    made.query(
+        "MATCH (a:N {k: 0}), (b:N {k: 184}) CREATE (:Keyless),"
+        " (b)<-[:Other]-(a)-[:E {w: -1.0}]->(:Pair {day: date('2020-01-02'), name: 'a, ]'})"
+    )
+    made.create_tag("v1")
+    made.query("MATCH (n:N) WHERE n.k % 2 = 0 DETACH DELETE n")
+    return made
+
+
+def call(graph: hedgerow.Graph, name: str, column: str, **options: Any) -> dict[int, Any]:
+    cypher = f"CALL hedgerow.algo.{name}($o) YIELD node, {column} RETURN node.k, {column}"
+    return {row[0]: row[1] for row in graph.query(cypher, {"o": CHOSEN | options}, at="v1")}
+
+
+def groups(numbers: dict[int, Any]) -> set[frozenset[int]]:
+    return set(map(frozenset, nx.utils.groups(numbers).values()))
+
+
+def undirected() -> Any:
+    both = nx.MultiGraph(list(MODEL.edges(data=True)))
+    both.add_nodes_from(MODEL)
+    return both
+
+
+@pytest.mark.parametrize(("weight", "damping"), [(None, 0.85), ("w", 0.6)])
+def test_pagerank(graph: hedgerow.Graph, weight: str | None, damping: float) -> None:
+    ranks = np.linalg.matrix_power(nx.google_matrix(MODEL, damping, weight=weight), 256)[0]
+    found = call(graph, "pageRank", "score", weight=weight, damping=damping)
+    assert found == pytest.approx(dict(zip(MODEL, ranks, strict=True)), abs=1e-8)
+
+
+def test_components(graph: hedgerow.Graph) -> None:
+    expected = set(map(frozenset, nx.weakly_connected_components(MODEL)))
+    assert groups(call(graph, "components", "component")) == expected
+
+
+@pytest.mark.parametrize("resolution", [1, 3])
+def test_louvain_reaches_the_modularity_of_networkx(graph: hedgerow.Graph, resolution: int) -> None:
+    both = undirected()
+    ours = groups(call(graph, "louvain", "community", weight="w", resolution=resolution))
+    theirs = nx.community.louvain_communities(both, "w", resolution, seed=1)
+    found, expected = (nx.community.modularity(both, x, "w", resolution) for x in (ours, theirs))
+    assert found > expected - 0.01
+
+
+def test_label_propagation_follows_its_definition(graph: hedgerow.Graph) -> None:
+    both = undirected()
+    ids = graph.query("MATCH (n:N) RETURN n.k, elementId(n)", at="v1")
+    labels = {row[0]: row[1] for row in ids}
+
+    def vote(node: int) -> Any:
+        votes = Counter(labels[other] for _, other in both.edges(node) if other != node)
+        return min(votes, key=lambda label: (-votes[label], label), default=labels[node])
+
+    for _ in range(3):
+        labels = {node: vote(node) for node in both}
+    assert groups(call(graph, "labelPropagation", "community", iterations=3)) == groups(labels)
+
+
+@pytest.mark.parametrize("direction", ["OUTGOING", "INCOMING", "BOTH"])
+def test_shortest_paths(graph: hedgerow.Graph, direction: str) -> None:
+    edges = {"OUTGOING": MODEL, "INCOMING": MODEL.reverse(), "BOTH": undirected()}[direction]
+    expected = nx.single_source_dijkstra_path_length(edges, 0, weight="w")
+    given = {"o": {**CHOSEN, "weight": "w", "direction": direction}}
+
+    distances = graph.query(
+        "MATCH (a:N {k: 0}) CALL hedgerow.algo.distances(a, $o) YIELD node, cost"
+        " RETURN node.k, cost",
+        given,
+        at="v1",
+    )
+    paths = graph.query(
+        "MATCH (a:N {k: 0}), (b:N) CALL hedgerow.algo.shortestPath(a, b, $o) YIELD path, cost"
+        " RETURN b.k, cost, [n IN nodes(path) | n.k], [r IN relationships(path) | r.w]",
+        given,
+        at="v1",
+    )
+
+    for rows in distances, paths:
+        assert sorted((row[0], row[1]) for row in rows) == sorted(expected.items())
+    for row in paths:
+        assert (row[2][0], row[2][-1], sum(row[3])) == (0, row[0], row[1])
+        assert all(edges.has_edge(*pair) for pair in pairwise(row[2]))
+
+
+def test_negative_weight_is_an_error(graph: hedgerow.Graph) -> None:
+    with pytest.raises(hedgerow.HedgerowError, match="expected a number from 0"):
+        call(graph, "pageRank", "score", weight="w", labels=None)
+
+
+def test_endless_iteration_ends_at_its_deadline(graph: hedgerow.Graph) -> None:
+    cypher = "CALL hedgerow.algo.pageRank({tolerance: 0, iterations: 1000000000000})"
+    with pytest.raises(hedgerow.HedgerowError) as raised:
+        graph.query(cypher, timeout=0.2)
+    assert raised.value.code == "deadline_exceeded"
+
+
+def test_analyze_writes_to_a_branch(graph: hedgerow.Graph, node: Node) -> None:
+    command = [str(DISTRIBUTION / "bin/hedgerow"), "analyze", "--data", str(node.data)]
+    subprocess.run([*command, f"{graph.name}@v1", "pagerank"], check=True)
+
+    equal = graph.query(
+        "CALL hedgerow.algo.pageRank() YIELD node, score"
+        " WHERE abs(node.pagerank - score) < 1e-8 RETURN count(*)",
+        at="analysis/pagerank",
+    )
+    assert equal.scalar() == len(MODEL) + 2
