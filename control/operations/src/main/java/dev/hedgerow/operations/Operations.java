@@ -75,7 +75,9 @@ public final class Operations {
             String kind, Object request, List<Target> targets, Origin origin) {
         return attachedRuns
                 .orElseThrow()
-                .start(tx -> enqueue.attach(tx, kind, request, targets, origin));
+                .start(
+                        targets.getFirst(),
+                        tx -> enqueue.attach(tx, kind, request, targets, origin));
     }
 
     /**

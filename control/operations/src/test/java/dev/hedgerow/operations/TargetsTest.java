@@ -290,4 +290,24 @@ class TargetsTest {
                     assertThat(order).hasToString("abcabaaaaaa");
                 });
     }
+
+    @Test
+    void exclusiveOperationWaitsForAnAttachedOne() {
+        Fixture.play(fixture -> {
+            var type = TestRequest.Type.of("remove", (_, _) -> {});
+            fixture.runner(type);
+            AttachedOperation load =
+                    fixture.operations.attach(
+                            "load", "", List.of(TestRequest.target("~a")), Fixture.ALICE);
+            OperationId remove = fixture.enqueue(type, "a");
+            assertThatThrownBy(() ->
+                            fixture.operations.attach(
+                                    "load", "", List.of(TestRequest.target("~a")), Fixture.ALICE))
+                    .hasMessageContaining(remove + " (remove) excludes");
+
+            load.succeed("");
+
+            assertThat(fixture.ended(remove).state()).isEqualTo(State.SUCCEEDED);
+        });
+    }
 }

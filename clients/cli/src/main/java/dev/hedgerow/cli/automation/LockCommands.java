@@ -11,9 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code lock}. */
-@Command(
-        name = "lock",
-        description = "Hold the materialization lock, so that nobody else changes releases")
+@Command(name = "lock", description = "Show, take, renew and release the materialization lock")
 public final class LockCommands {
     private final Session session;
 

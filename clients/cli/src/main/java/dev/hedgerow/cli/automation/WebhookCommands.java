@@ -12,7 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code webhook}. */
-@Command(name = "webhook", description = "Post failures, reviews and commits to a URL")
+@Command(
+        name = "webhook",
+        description = "Set, list, test and delete webhooks for failures, reviews and commits")
 public final class WebhookCommands {
     private final Session session;
 

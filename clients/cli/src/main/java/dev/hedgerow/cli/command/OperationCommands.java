@@ -101,7 +101,7 @@ public final class OperationCommands {
         return watch(session, session.node().operations().retry(id).id());
     }
 
-    @Command(name = "start", description = "Queue an action, which can wait for other operations")
+    @Command(name = "start", description = "Start an action, which can wait for other operations")
     int start(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "ACTION", description = "Such as promote, warm or compact")

@@ -43,9 +43,11 @@ public final class TargetQueues {
         var places = new ArrayList<Operation.QueuePosition>(targets.size());
         for (Target target : targets) {
             long number = placeOf(last(transaction, Keys.line(target))).orElse(0L) + 1;
-            long first = firstOpen(transaction, target).orElse(number);
+            // operations that end meanwhile only make room, so they need not conflict
+            long first = firstOpen(transaction.snapshot(), target).orElse(number);
             if (number - first >= Limits.LINE_MAX
                     && transaction
+                                    .snapshot()
                                     .scan(Keys.open(target), Limits.LINE_MAX, Direction.ASCENDING)
                                     .size()
                             == Limits.LINE_MAX) {
@@ -111,6 +113,10 @@ public final class TargetQueues {
     void releaseNext(Transaction transaction, Operation leaver) {
         int promoted = 0;
         for (Operation.QueuePosition queuePosition : leaver.work().places()) {
+            // reading the other shared entries would make all requests on a graph conflict
+            if (leaver.work().attached() && holdsUpNobody(transaction, queuePosition.target())) {
+                continue;
+            }
             for (OperationId id : front(transaction, queuePosition.target())) {
                 Operation waiting = Records.require(transaction, id);
                 if (promoted < PROMOTED_MAX && free(transaction, waiting)) {
@@ -119,6 +125,11 @@ public final class TargetQueues {
                 }
             }
         }
+    }
+
+    private static boolean holdsUpNobody(Reader reader, Target target) {
+        return target.mode() == Target.Mode.SHARED
+                && first(reader, Keys.open(target, Target.Mode.EXCLUSIVE)).isEmpty();
     }
 
     private static boolean free(Reader reader, Operation operation) {

@@ -10,6 +10,7 @@ import dev.hedgerow.operations.AttachedOperation;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationError;
 import dev.hedgerow.operations.Progress;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.operations.record.Json;
 import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.OperationQueries;
@@ -22,17 +23,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Starts attached operations, whose leases the runner renews together with those of its workers.
  */
 public final class AttachedRuns {
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+    private static final int STRIPES = 64;
 
     private final OperationsContext context;
     private final WorkerPool pool;
     private final Claims claims;
+
+    /** Starts on one target compete for its next position, so those of one node take turns. */
+    private final List<ReentrantLock> turns =
+            Stream.generate(() -> new ReentrantLock(true)).limit(STRIPES).toList();
 
     public AttachedRuns(OperationsContext context, WorkerPool pool, Claims claims) {
         this.context = context;
@@ -41,13 +49,13 @@ public final class AttachedRuns {
     }
 
     /** Creates and claims an operation in one transaction, once no other one excludes it. */
-    public AttachedOperation start(Function<Transaction, OperationId> create) {
+    public AttachedOperation start(Target target, Function<Transaction, OperationId> create) {
         Clock clock = context.environment().clock();
         Deadline deadline = clock.deadline(WAIT_MAX);
         try (Store.Watch watch = context.store().watch(Keys.news())) {
             while (true) {
                 try {
-                    var run = new Run(context.store().transact(tx -> claim(tx, create.apply(tx))));
+                    var run = new Run(inTurn(target, deadline, create));
                     pool.hold(run.claim);
                     return run;
                 } catch (HedgerowException e) {
@@ -58,6 +66,22 @@ public final class AttachedRuns {
                     }
                 }
             }
+        }
+    }
+
+    private Operation inTurn(
+            Target target, Deadline deadline, Function<Transaction, OperationId> create) {
+        ReentrantLock turn = turns.get(Math.floorMod(target.id().hashCode(), STRIPES));
+        turn.lock();
+        try {
+            if (deadline.passed(context.environment().clock())) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Too many requests are starting on %s; try again later".formatted(target));
+            }
+            return context.store().transact(tx -> claim(tx, create.apply(tx)));
+        } finally {
+            turn.unlock();
         }
     }
 
