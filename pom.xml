@@ -23,6 +23,7 @@
     <module>graphs/schema</module>
     <module>graphs/imports</module>
     <module>graphs/exports</module>
+    <module>graphs/sources</module>
     <module>graphs/graph</module>
     <module>dynamodb</module>
     <module>engine/cypher</module>
@@ -115,6 +116,9 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>${dep.ratis-thirdparty}</version></dependency>
       <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500</artifactId><version>${dep.elytron}</version></dependency>
       <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500-cert</artifactId><version>${dep.elytron}</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>3.55.1</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.5.252</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${dep.rocksdb}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.0.1</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.0</version></dependency>
@@ -171,6 +175,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId><version>${project.version}</version></dependency>

@@ -81,7 +81,8 @@ class Node:
 def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     home = tmp_path_factory.mktemp("node")
     (home / "exports").mkdir()
-    node = Node(home, "--export-locations", str(home / "exports"))
+    lake = str(home / "exports")
+    node = Node(home, "--export-locations", lake, "--source-locations", lake)
     yield node
     node.kill()
 

@@ -50,6 +50,7 @@ from .models import (
 from .operation import Operation, OperationError
 from .result import Result, ResultStream, Row
 from .search import Hit, Passage, SearchResult
+from .sources import Source, Upstream
 from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
@@ -99,11 +100,13 @@ __all__ = [
     "SchemaPlan",
     "SchemaStep",
     "SearchResult",
+    "Source",
     "StoredQuery",
     "Tag",
     "Task",
     "Token",
     "UnavailableError",
+    "Upstream",
     "Violation",
     "Webhook",
     "connect",

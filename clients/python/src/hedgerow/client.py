@@ -20,6 +20,7 @@ from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .graph import Graph, schema_text
 from .models import DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
+from .sources import Sources
 
 
 class Client:
@@ -193,6 +194,11 @@ class Client:
     def webhooks(self) -> Webhooks:
         """The receivers of events."""
         return Webhooks(self._transport)
+
+    @property
+    def sources(self) -> Sources:
+        """The databases and directories that graphs are kept equal to."""
+        return Sources(self._transport)
 
     def operation(self, id: str) -> Operation:
         """An operation by its id."""

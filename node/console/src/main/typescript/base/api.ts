@@ -22,6 +22,19 @@ export interface AcquireLock {
     leaseMs?: number;
 }
 
+/** A request to give a graph a source. */
+export interface AddSource {
+    upstream: SourceUpstream;
+    /** Without further changes, before a refresh or promotion. Default: 5 seconds */
+    quietMs?: number;
+    /** After which they start in any case. Default: a minute */
+    limitMs?: number;
+    /** Whether it may commit to a protected main */
+    allowProtected?: boolean;
+    /** Whether it replaces a source, and the rows of existing types */
+    replace?: boolean;
+}
+
 /** A backup on the node's machine, and the newest transaction in it. */
 export interface Backup {
     folder: string;
@@ -147,6 +160,11 @@ export interface ChangeSchema {
     ifVersion?: number;
     /** Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer. */
     allowDataLoss?: boolean;
+}
+
+/** A request to steer a source. */
+export interface ChangeSource {
+    action: "touch" | "pause" | "resume" | "skip" | "rebuild" | "migrate";
 }
 
 /** A changed node or relationship of an open graph. */
@@ -1290,7 +1308,7 @@ export interface QueryResult {
     /** The changes of a query that changed the graph, as one commit */
     written?: QueryWrites;
     statistics: Statistics;
-    /** About labels, types and properties that the query reads and an open graph lacks */
+    /** Why the result is behind its branch or source, and about labels, types and properties that the query reads and an open graph lacks */
     warnings?: string[];
 }
 
@@ -1299,7 +1317,7 @@ export interface QuerySummary {
     truncated: boolean;
     written?: QueryWrites;
     statistics: Statistics;
-    /** About names that the query reads and an open graph lacks */
+    /** Why the result is behind its branch or source, and about names that the query reads and an open graph lacks */
     warnings?: string[];
 }
 
@@ -1338,6 +1356,11 @@ export interface Release {
     freshness: Freshness;
     /** Absent while readers follow the newest commit */
     release?: PinnedRelease;
+}
+
+/** The graph that no longer has a source. */
+export interface RemovedSource {
+    graph: string;
 }
 
 /** The new name of a graph. */
@@ -1778,6 +1801,98 @@ export interface SlowQuery {
     memoryBytes: number;
     lastAt: string;
     plan: PlanStep[];
+}
+
+/** The database or directory to which some types of a graph's main are kept equal. */
+export interface Source {
+    graph: string;
+    address: string;
+    mode: "follow" | "refresh";
+    /** Stale while a snapshot is pending; behind while the log is late or cannot be read */
+    state: "fresh" | "stale" | "behind" | "paused";
+    /** Since when and why it is not fresh */
+    behind?: SourcePeriod;
+    tenant?: SourceTenant;
+    quietMs: number;
+    limitMs: number;
+    allowProtected: boolean;
+    log?: SourceLog;
+    /** The last one, also if it is over */
+    failure?: SourceFailure;
+    /** The id of the latest rebuild or promotion */
+    operation?: string;
+    /** Those that belong to it */
+    types: string[];
+    notes: string[];
+    /** Rows that are left out, by table and key */
+    skipped: string[];
+    /** The last 100 times in which it was not fresh, oldest first */
+    history: SourcePeriod[];
+    /** Only in a response about one source */
+    mapping?: Record<string, Json>[];
+}
+
+/** A failure of a source, with the rows that break a rule. */
+export interface SourceFailure {
+    at: string;
+    code: string;
+    detail: string;
+    rows: Violation[];
+}
+
+/** The change log of a followed source. */
+export interface SourceLog {
+    /** Shared by the sources with the same address; in PostgreSQL the name of the replication slot */
+    slot: string;
+    /** Main has every transaction before it */
+    position?: string;
+    /** Of its log that the database keeps for the slot */
+    retainedBytes: number;
+}
+
+/** Sources by the name of their graph. `next` is the position of the next page. */
+export interface SourcePage {
+    sources: Source[];
+    next?: string;
+}
+
+/** A time in which a graph was behind its source. It has no end while it lasts. */
+export interface SourcePeriod {
+    since: string;
+    until?: string;
+    reason: string;
+}
+
+/** What a source would become. */
+export interface SourcePlan {
+    mode: string;
+    mapping: Record<string, Json>[];
+    /** Absent if there are problems */
+    schema?: string;
+    /** Guesses and omissions */
+    notes: string[];
+    problems: Violation[];
+}
+
+/** Restricts every table that has the column to the rows with this value. */
+export interface SourceTenant {
+    column: string;
+    value: string;
+}
+
+/** What a source reads. */
+export interface SourceUpstream {
+    /** `postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the node */
+    address: string;
+    /** Stored encrypted, and never returned */
+    password?: string;
+    /** Default: `follow` for PostgreSQL and DynamoDB */
+    mode?: "follow" | "refresh";
+    /** Names or patterns such as `public.*`. Default: all */
+    tables?: string[];
+    /** In the place of `tables`: that of a plan, edited */
+    mapping?: Record<string, Json>[];
+    tenant?: SourceTenant;
 }
 
 /** An export that the node writes. */

@@ -10,6 +10,7 @@ import { ImportButton, importFiles } from "../imports/files";
 import { edgePattern, name } from "../query/names";
 import { CommitRow } from "./commits";
 import { Picture } from "./picture";
+import { SourceCard } from "./source";
 import { useReviews } from "../reviews/data";
 import { ReviewRow } from "../reviews/list";
 import { go } from "../base/place";
@@ -124,6 +125,7 @@ export function GraphView({ graph }: { graph: string }) {
                     </p>
                 )}
             </Loaded>
+            <SourceCard graph={graph} />
             {reviews.length > 0 && (
                 <>
                     <h2>

@@ -36,6 +36,7 @@ import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.export.ExportCommand;
 import dev.hedgerow.cli.imports.ImportCommand;
+import dev.hedgerow.cli.imports.SourceCommands;
 import dev.hedgerow.cli.query.GqCommands;
 import dev.hedgerow.cli.query.SearchCommand;
 import dev.hedgerow.cli.query.StoredCommands;
@@ -122,6 +123,7 @@ final class CommandTree {
             case "review" -> new ReviewCommands(session);
             case "schedule" -> new ScheduleCommands(session);
             case "schema" -> new SchemaCommands(session);
+            case "source" -> new SourceCommands(session);
             case "search" -> new SearchCommand(session);
             case "status", "version" -> new NodeCommands(session);
             case "stored" -> new StoredCommands(session);

@@ -69,6 +69,11 @@ public final class HedgerowClient {
         return new ClusterMembers(transport);
     }
 
+    /** Keeps graphs equal to databases and directories. */
+    public Sources sources() {
+        return new Sources(transport, environment);
+    }
+
     /** Manages access tokens. */
     public Tokens tokens() {
         return new Tokens(transport);

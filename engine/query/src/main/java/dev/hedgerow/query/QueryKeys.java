@@ -40,4 +40,8 @@ final class QueryKeys {
     static Key lock(GraphId graph) {
         return SPACE.key("lock", graph.value());
     }
+
+    static KeyRange releases() {
+        return KeyRange.below(SPACE, Tuple.of("release"));
+    }
 }

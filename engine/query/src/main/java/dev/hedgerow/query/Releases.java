@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -109,7 +110,7 @@ public final class Releases {
     }
 
     /** A release of a deleted branch is not one of a new branch with the same name. */
-    private static Optional<Release> find(Reader reader, Graph graph, String branch) {
+    public static Optional<Release> find(Reader reader, Graph graph, String branch) {
         return reader.get(QueryKeys.release(graph.id(), branch))
                 .map(entry -> entry.record(fields -> new Stored(fields, branch)))
                 .filter(stored ->
@@ -335,5 +336,10 @@ public final class Releases {
             tx.delete(QueryKeys.lock(graph));
             return graph;
         });
+    }
+
+    /** The keys of all releases, for callers that cache their absence. */
+    public static KeyRange keys() {
+        return QueryKeys.releases();
     }
 }

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
 import dev.hedgerow.graph.archive.StagedGraph;
 import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.erase.VectorSweep;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
@@ -35,13 +36,16 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -372,6 +376,29 @@ public final class Graphs {
     /** The keys of a graph, also of a deleted one. */
     public static KeyRange keys(GraphId id) {
         return GraphKeys.all(id);
+    }
+
+    /** For files that do not outlast the process. */
+    public Path temporaryFolder() {
+        return loads.folder();
+    }
+
+    /**
+     * Reserves types of main for a source, each with the names of its properties. Other writers can
+     * neither add nor delete their rows, nor change these properties. An empty map ends this.
+     */
+    public static void reserve(Transaction tx, GraphId graph, Map<String, Set<String>> types) {
+        Ownership.write(tx, new BranchKeys(graph, BranchRecord.MAIN), types);
+    }
+
+    /**
+     * Runs writes of the source for which types are {@linkplain #reserve reserved}.
+     *
+     * @param inCommit joins the transaction of each commit on main; an exception prevents the
+     *     commit
+     */
+    public static <T> T asSource(Consumer<Transaction> inCommit, Supplier<T> writes) {
+        return Ownership.asOwner(inCommit, writes);
     }
 
     /** The graph whose {@link #keys} these are. */

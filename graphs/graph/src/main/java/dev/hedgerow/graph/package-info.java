@@ -62,6 +62,7 @@
  * graph branch 'q'                           counter: the millisecond until which that backfill waits
  * graph branch 'c' type                      counter: nodes or edges more than below
  * graph branch 'z' type stamp commit         erased rows in the versions of 'c' from commit to stamp
+ * graph branch 'o'                           (type, property…)… that belong to the source of main
  * graph branch 'h'                           stamp of the newest commit
  * graph branch 'l' stamp                     actor, message, merge parent or null, schema version,
  *                                            counts, changed keys or null

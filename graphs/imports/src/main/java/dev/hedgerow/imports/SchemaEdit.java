@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /** Changes the properties of a schema's types. */
-final class SchemaEdit {
+public final class SchemaEdit {
     private SchemaEdit() {}
 
     /**
@@ -22,7 +23,8 @@ final class SchemaEdit {
      *
      * @param change gives the properties of a type
      */
-    static Schema of(Schema schema, BiFunction<EntityType, List<Property>, List<Property>> change) {
+    public static Schema of(
+            Schema schema, BiFunction<EntityType, List<Property>, List<Property>> change) {
         Map<String, NodeType> nodes = new LinkedHashMap<>();
         for (NodeType node : schema.nodes()) {
             nodes.put(
@@ -89,7 +91,7 @@ final class SchemaEdit {
     }
 
     /** The same property with another type. */
-    static Property typed(Property property, ValueType type) {
+    public static Property typed(Property property, ValueType type) {
         return new Property(
                 property.number(),
                 property.name(),
@@ -101,7 +103,7 @@ final class SchemaEdit {
     }
 
     /** The same property, which can be null. */
-    static Property nullable(Property property) {
+    public static Property nullable(Property property) {
         return nullable(property, property.number());
     }
 
@@ -114,5 +116,10 @@ final class SchemaEdit {
                 property.defaultValue(),
                 property.filler(),
                 property.annotations());
+    }
+
+    /** The name of the type for the rows of a table: {@code OrderItem} for order_items. */
+    public static String typeName(String table) {
+        return WordNames.type(table);
     }
 }

@@ -20,6 +20,9 @@ public final class Schemas {
     /** The text of an open schema without rules. */
     public static final String OPEN = "open\n";
 
+    /** The text of a typed schema that has no types yet. */
+    public static final String TYPED = "typed\n";
+
     private Schemas() {}
 
     /**

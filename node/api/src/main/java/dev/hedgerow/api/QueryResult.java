@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param rows cells in the order of the columns, as JSON values
  * @param truncated whether the result has more than {@code maxRows} rows
  * @param written the changes of a query that changed the graph, as one commit
- * @param warnings about labels, types and properties that the query reads and an open graph lacks
+ * @param warnings why the result is behind its branch or source, and about labels, types and
+ *     properties that the query reads and an open graph lacks
  */
 public record QueryResult(
         String graph,
@@ -51,7 +52,8 @@ public record QueryResult(
     /**
      * The last line of a streamed result.
      *
-     * @param warnings about names that the query reads and an open graph lacks
+     * @param warnings why the result is behind its branch or source, and about names that the query
+     *     reads and an open graph lacks
      */
     @SchemaName("QuerySummary")
     public record Summary(

@@ -25,6 +25,7 @@ import dev.hedgerow.service.search.HybridSearch;
 import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.service.session.Databases;
 import dev.hedgerow.service.session.SessionTransaction;
+import dev.hedgerow.service.source.Staleness;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class CypherUseCases {
     private final Store store;
 
     private final Commands commands;
+    private final Staleness staleness;
     private final AccessTokens tokens;
     private final Databases databases;
     private final ServiceDependencies serviceDependencies;
@@ -57,14 +59,15 @@ public final class CypherUseCases {
         this.serviceDependencies = serviceDependencies;
         this.databases = databases;
         this.commands = commands;
+        this.staleness = new Staleness(serviceDependencies);
         this.authorizer = authorizer;
         this.queries = serviceDependencies.queries();
         this.store = serviceDependencies.store();
         this.clock = serviceDependencies.environment().clock();
     }
 
-    /** A query result with the name of the graph. */
-    public record QueryResponse(String graph, String at, QueryAnswer answer) {}
+    /** A query result with the name of the graph, and the reasons why it is behind. */
+    public record QueryResponse(String graph, String at, QueryAnswer answer, List<String> behind) {}
 
     /**
      * A query with the details of its commit, in case it changes the graph.
@@ -121,7 +124,11 @@ public final class CypherUseCases {
                             commands.execute(
                                     new Commands.Call(principal, open, address, mayWrite), command);
                 });
-        return new QueryResponse(open.entry().name(), request.at(), answer);
+        return new QueryResponse(
+                open.entry().name(),
+                request.at(),
+                answer,
+                staleness.of(open, address, answer.commit()));
     }
 
     /**
@@ -132,7 +139,9 @@ public final class CypherUseCases {
     public RowSearch.RankedHits search(
             Principal principal, String graph, ViewAddress at, RowSearch.RankRequest request) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "search", graph);
-        return HybridSearch.run(queries, open, past(open, at), request, principal.account());
+        RowSearch.RankedHits hits =
+                HybridSearch.run(queries, open, past(open, at), request, principal.account());
+        return hits.withWarnings(staleness.of(open, at, hits.version().commit()));
     }
 
     /**
@@ -223,6 +232,11 @@ public final class CypherUseCases {
         void close();
     }
 
+    /** Why the result of a statement is behind its branch or source. */
+    public List<String> behind(Database database, Statement statement) {
+        return staleness.of(database.graph(), database.at(), statement.stream().version().commit());
+    }
+
     /** Begins a transaction on a database of the caller. */
     public Transaction begin(Principal principal, Database database, Settings settings) {
         return new SessionTransaction(
@@ -265,7 +279,7 @@ public final class CypherUseCases {
     }
 
     /** A query that sends its rows while it runs, with the name of the graph. */
-    public record QueryRows(String graph, String at, QueryStream stream) {}
+    public record QueryRows(String graph, String at, QueryStream stream, List<String> behind) {}
 
     /** Prepares a query that sends its rows while it runs; empty for one that changes the graph. */
     public Optional<QueryRows> stream(Principal principal, String graph, Request request) {
@@ -274,7 +288,12 @@ public final class CypherUseCases {
         requireKept(request);
         return queries.stream(
                         open, past(open, address), request.query().chargedTo(principal.account()))
-                .map(stream -> new QueryRows(open.entry().name(), request.at(), stream));
+                .map(stream ->
+                        new QueryRows(
+                                open.entry().name(),
+                                request.at(),
+                                stream,
+                                staleness.of(open, address, stream.version().commit())));
     }
 
     /** The running queries on graphs that the caller may see, the oldest first. */

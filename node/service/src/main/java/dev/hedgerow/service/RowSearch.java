@@ -121,7 +121,17 @@ public final class RowSearch {
             List<Hit> hits,
             Set<String> vectors,
             long missingVectors,
-            List<String> warnings) {}
+            List<String> warnings) {
+        RankedHits withWarnings(List<String> more) {
+            return new RankedHits(
+                    graph,
+                    version,
+                    hits,
+                    vectors,
+                    missingVectors,
+                    Stream.concat(more.stream(), warnings.stream()).toList());
+        }
+    }
 
     /**
      * @param entity a node or relationship of the version

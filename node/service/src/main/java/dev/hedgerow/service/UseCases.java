@@ -28,6 +28,8 @@ import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.service.session.Databases;
+import dev.hedgerow.service.source.RefreshSource;
+import dev.hedgerow.service.source.SourceContext;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,7 @@ public final class UseCases {
     private final Authorizer authorizer;
     private final Promotions promotions;
     private final AutomationUseCases automation;
+    private final SourceUseCases sources;
 
     public UseCases(ServiceDependencies parts, Quotas quotas) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
@@ -109,6 +112,14 @@ public final class UseCases {
         tables = new TableUseCases(parts, authorizer, once);
         cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
         var actions = new Actions(parts, authorizer, promotions, compactGraph);
+        var refresh =
+                new RefreshSource(
+                        new SourceContext(parts, authorizer),
+                        branches,
+                        reviews,
+                        checks,
+                        promotions);
+        sources = new SourceUseCases(parts, authorizer, once, refresh, actions);
         automation = new AutomationUseCases(parts, authorizer, once, operations, actions);
     }
 
@@ -117,6 +128,7 @@ public final class UseCases {
         return List.of(
                 promotions,
                 automation.delivery(),
+                sources.operationType(),
                 removeGraph,
                 exports.operationType(),
                 applySchema,
@@ -188,6 +200,10 @@ public final class UseCases {
     /** Dependent operations, schedules and webhooks. */
     public AutomationUseCases automation() {
         return automation;
+    }
+
+    public SourceUseCases sources() {
+        return sources;
     }
 
     public OperationUseCases operations() {

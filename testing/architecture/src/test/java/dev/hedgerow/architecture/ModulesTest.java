@@ -41,6 +41,7 @@ final class ModulesTest {
                     Map.entry("schema", Set.of("kernel", "store", "files", "search")),
                     Map.entry("imports", Set.of("kernel", "files", "schema")),
                     Map.entry("exports", Set.of("kernel", "files", "schema")),
+                    Map.entry("sources", Set.of("kernel", "files", "schema", "imports", "egress")),
                     Map.entry("graph", Set.of("kernel", "disk", "store", "files", "schema")),
                     Map.entry("cypher", Set.of("kernel", "search")),
                     Map.entry(
@@ -73,6 +74,7 @@ final class ModulesTest {
                                     "cluster",
                                     "schema",
                                     "exports",
+                                    "sources",
                                     "graph",
                                     "cypher",
                                     "columns",
@@ -102,6 +104,7 @@ final class ModulesTest {
                                     "cluster",
                                     "schema",
                                     "exports",
+                                    "sources",
                                     "imports",
                                     "graph",
                                     "cypher",
@@ -118,7 +121,9 @@ final class ModulesTest {
                     Map.entry("packagednode", Set.of("kernel", "harness", "client", "api")),
                     Map.entry(
                             "cli",
-                            Set.of("kernel", "api", "client", "schema", "exports", "imports")),
+                            Set.of(
+                                    "kernel", "api", "client", "files", "schema", "exports",
+                                    "sources", "imports")),
                     Map.entry(
                             "testsupport",
                             Set.of(

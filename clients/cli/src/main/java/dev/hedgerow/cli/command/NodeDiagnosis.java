@@ -6,6 +6,7 @@ import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
+import dev.hedgerow.api.Source;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.session.Session;
@@ -70,10 +71,30 @@ final class NodeDiagnosis {
         if (ready(node) && access(node)) {
             cluster(node);
             graphs(node);
+            node.sources().list().forEach(this::source);
             operations(node);
             volumes(node);
         }
         return findings;
+    }
+
+    private void source(Source source) {
+        long retained = source.log().map(Source.Log::retainedBytes).orElse(0L);
+        source.behind()
+                .ifPresent(behind ->
+                        warn(
+                                "source",
+                                "%s is behind its source: %s%s"
+                                        .formatted(
+                                                source.graph(),
+                                                behind.reason(),
+                                                retained == 0
+                                                        ? ""
+                                                        : "; the database keeps %s of its log"
+                                                                .formatted(
+                                                                        TextFormat.bytes(
+                                                                                retained))),
+                                "hedgerow source show " + source.graph()));
     }
 
     private void good(String check, String found) {

@@ -104,7 +104,7 @@ public final class OperationCommands {
     @Command(name = "start", description = "Start an action, which can wait for other operations")
     int start(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Parameters(paramLabel = "ACTION", description = "Such as promote, warm or compact")
+            @Parameters(paramLabel = "ACTION", description = "refresh, promote, warm or compact")
                     String action,
             @Option(
                             names = "--runs-after",

@@ -10,11 +10,13 @@ import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.sources.Connectors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,6 +34,7 @@ public final class ImportCommand {
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import shop customers.csv --sync
+              HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
             'hedgerow help loading-files' explains what becomes a type, a key and an edge.
@@ -52,7 +55,7 @@ public final class ImportCommand {
     @Command(
             name = "import",
             description =
-                    "Create a graph from CSV, JSONL and Parquet files or from Neo4j, or update it",
+                    "Create a graph from CSV, JSONL and Parquet files or from PostgreSQL or Neo4j, or update it",
             footer = FOOTER)
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
@@ -84,13 +87,20 @@ public final class ImportCommand {
                             paramLabel = "WORD",
                             description =
                                     "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
-                    @Nullable List<String> nulls)
+                    @Nullable List<String> nulls,
+            @Mixin DatabaseOptions database)
             throws IOException {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
-        if (files.stream().anyMatch(Neo4jImport::isAddress)) {
+        database.requireFor(files.getFirst());
+        if (files.stream().anyMatch(ImportCommand::isDatabase)) {
             boolean hasOptions = sync || missing != MissingNodes.CREATE || repeated != null;
-            return copy(graphAddress, files, exists, hasOptions || mark != null || nulls != null);
+            return copy(
+                    graphAddress,
+                    files,
+                    database,
+                    exists,
+                    hasOptions || mark != null || nulls != null);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
@@ -118,17 +128,24 @@ public final class ImportCommand {
     }
 
     private int copy(
-            GraphAddress graphAddress, List<String> sources, boolean exists, boolean hasOptions)
+            GraphAddress graphAddress,
+            List<String> sources,
+            DatabaseOptions database,
+            boolean exists,
+            boolean hasOptions)
             throws IOException {
         if (sources.size() > 1 || hasOptions) {
             throw UsageErrors.of(
-                    "A Neo4j database is copied as it is: leave out other files and their options");
+                    "A database is copied as it is: leave out other files and their options");
         }
         if (exists || graphAddress.at().isPresent()) {
             throw UsageErrors.of(
-                    "A Neo4j database is copied into a new graph: choose a name that is free, without a branch");
+                    "A database is copied into a new graph: choose a name that is free, without a branch");
         }
-        return new Neo4jImport(session, sources.getFirst()).run(graphAddress.graph());
+        return Connectors.isPostgres(sources.getFirst())
+                ? new PostgresImport(session, sources.getFirst(), database)
+                        .run(graphAddress.graph())
+                : new Neo4jImport(session, sources.getFirst()).run(graphAddress.graph());
     }
 
     private boolean exists(GraphAddress graphAddress) {
@@ -141,5 +158,9 @@ public final class ImportCommand {
             }
             throw e;
         }
+    }
+
+    private static boolean isDatabase(String argument) {
+        return Neo4jImport.isAddress(argument) || Connectors.isPostgres(argument);
     }
 }

@@ -26,7 +26,7 @@ public final class HelpLayout {
                     new Section(
                             "Versions",
                             "branch tag review check release freshness log diff history revert cherry-pick"),
-                    new Section("Automation", "schedule webhook lock"),
+                    new Section("Automation", "source schedule webhook lock"),
                     new Section("Agents and access", "mcp token"),
                     new Section("DynamoDB API", "table key"),
                     new Section(

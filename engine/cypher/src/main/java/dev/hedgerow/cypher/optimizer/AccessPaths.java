@@ -315,7 +315,8 @@ final class AccessPaths {
                         name ->
                                 graph.isOuter(name)
                                         || (!name.equals(variable)
-                                                && graph.introduced().contains(name)));
+                                                && graph.introduced().contains(name)),
+                        statistics.budget());
         if (!inner.links().stream().allMatch(Link::isSingle)
                 || !inner.conjuncts().stream()
                         .allMatch(each -> inner.cannotFail(each.expression()))) {
@@ -346,7 +347,7 @@ final class AccessPaths {
             for (Match side : sides) {
                 JoinOrder.Plan plan =
                         JoinOrder.of(
-                                new QueryGraph(List.of(side), graph::isOuter),
+                                new QueryGraph(List.of(side), graph::isOuter, statistics.budget()),
                                 statistics,
                                 Demand.ROWS,
                                 1);

@@ -93,6 +93,7 @@ public final class JoinOrder {
     }
 
     private Plan plan(Demand demand, double rows) {
+        budget.step(size);
         var model = new CostModel(graph, cardinalities, accessPaths, demand);
         PartialPlan best = complete(model, PartialPlan.empty(rows), builds(rows));
         Access union = accessPaths.union();

@@ -14,6 +14,7 @@ import dev.hedgerow.cypher.ast.Pattern;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -139,7 +140,7 @@ public final class QueryGraph {
     /**
      * @param isOuter whether a variable has a value before the first clause
      */
-    public QueryGraph(List<Match> clauses, Predicate<String> isOuter) {
+    public QueryGraph(List<Match> clauses, Predicate<String> isOuter, Budget budget) {
         this.isOuter = isOuter;
         for (Match clause : clauses) {
             clause.patterns().stream()
@@ -154,6 +155,7 @@ public final class QueryGraph {
             var where = new ArrayList<>(PathPredicates.conjuncts(clause.where()));
             var conditions = new ArrayList<Expression>();
             for (Pattern pattern : clause.patterns()) {
+                budget.batch(pattern.nodes().size());
                 add(
                         PathPredicates.absorb(pattern, clause.patterns(), where, introduced),
                         number,

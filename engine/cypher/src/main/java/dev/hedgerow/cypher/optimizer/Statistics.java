@@ -57,7 +57,7 @@ public final class Statistics {
                         each -> each instanceof Parameter(String name, _) && blanks.contains(name));
     }
 
-    Budget budget() {
+    public Budget budget() {
         return budget;
     }
 

@@ -42,7 +42,7 @@ final class ClauseBuilder {
     private static final int CLAUSES_MAX = 1_000;
     private static final int COLUMNS_MAX = 1_000;
 
-    private final PatternBuilder patterns = new PatternBuilder(this);
+    private final PatternBuilder patterns;
     private final QueryBuilder queries = new QueryBuilder(this);
     private final ExpressionBuilder expressions;
     private final UpdateBuilder updates;
@@ -54,6 +54,7 @@ final class ClauseBuilder {
      * @param budget its deadline is the one for reading the text
      */
     ClauseBuilder(Budget budget) {
+        this.patterns = new PatternBuilder(this, budget);
         this.expressions = new ExpressionBuilder(this, patterns, budget);
         this.updates = new UpdateBuilder(this, patterns, expressions);
         this.calls = new CallBuilder(this, expressions);

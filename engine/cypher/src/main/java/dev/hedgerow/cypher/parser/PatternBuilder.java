@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.ast.Pattern.Mode;
 import dev.hedgerow.cypher.ast.Pattern.NodePattern;
 import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
+import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,9 +50,11 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.VariableContext;
 final class PatternBuilder {
 
     private final ClauseBuilder clauses;
+    private final Budget budget;
     private int unnamed;
 
-    PatternBuilder(ClauseBuilder clauses) {
+    PatternBuilder(ClauseBuilder clauses, Budget budget) {
+        this.budget = budget;
         this.clauses = clauses;
     }
 
@@ -329,6 +332,7 @@ final class PatternBuilder {
     }
 
     private NodePattern node(NodePatternContext context) {
+        budget.batch(1);
         var node = new Variable(variable(context.variable(), " node"), SourcePositions.of(context));
         LabelBuilder.Condition labels =
                 LabelBuilder.of(context.labelExpression(), node, clauses.expressions());

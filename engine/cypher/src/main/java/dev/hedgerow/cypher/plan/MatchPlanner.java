@@ -118,7 +118,7 @@ final class MatchPlanner {
             Scope scope,
             Demand demand) {
         double input = context.rows();
-        var graph = new QueryGraph(clauses, scope::contains);
+        var graph = new QueryGraph(clauses, scope::contains, context.statistics().budget());
         JoinOrder.Plan order = JoinOrder.of(graph, context.statistics(), demand, input);
         var bindings = new Bindings(context, expressions, graph, graph.conjuncts(), scope);
         var planner = new MatchPlanner(context, expressions, paths, bindings);

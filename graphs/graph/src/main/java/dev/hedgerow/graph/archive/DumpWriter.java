@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.archive;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -43,7 +44,12 @@ public final class DumpWriter {
             new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));
             var out = new DumpLines.Output(lines, name, now.stamp());
             Key root = context.keys().from();
+            // the source stays behind, so the copy belongs to its writers
+            Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
             for (Store.Version version : store.versions().scan(context.keys(), now.stamp())) {
+                if (version.key().equals(ownership)) {
+                    continue;
+                }
                 out.add(
                         Tuple.of(
                                 GRAPH,

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.migration.PendingChange;
 import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -20,6 +21,7 @@ public final class IndexedRowWriter {
     private final BranchOverlay branchOverlay;
     private final BulkUniqueCheck uniques;
     private final PendingChange pending;
+    private final Ownership owned;
     private final Consumer<Violation> violations;
 
     public IndexedRowWriter(
@@ -29,6 +31,8 @@ public final class IndexedRowWriter {
             PendingChange pending,
             Consumer<Violation> violations) {
         this.pending = pending;
+        this.owned =
+                Ownership.of(branchOverlay.layers().getFirst().reader(), branchOverlay.space());
         this.violations = violations;
         this.target = target;
         this.branchOverlay = branchOverlay;
@@ -37,7 +41,10 @@ public final class IndexedRowWriter {
 
     /** Whether the rows of the type need nothing but {@link #plain}. */
     public boolean isPlain(TypeRowCodec type) {
-        return !type.isDerived() && !type.isOpen() && pending.of(type.type().number()) == null;
+        return !type.isDerived()
+                && !type.isOpen()
+                && !owned.covers(type.type())
+                && pending.of(type.type().number()) == null;
     }
 
     /** Writes a row that has no index entries. */
@@ -69,6 +76,9 @@ public final class IndexedRowWriter {
             uniques.add(row, change, before, prepared);
         }
         TypeRowCodec type = row.type().rows();
+        if (owned.covers(type.type())) {
+            owned.check(type.type(), row.place(), before, after).ifPresent(violations);
+        }
         if (type.isOpen()) {
             type.violations(after, row.place()).forEach(violations);
         }

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.KeyCopy;
@@ -69,11 +70,14 @@ public final class SchemaMigration {
 
     private Schemas.Plan plan(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
-        return Schemas.evolve(
-                context.rows(version).schema(),
-                requested,
-                context.versions(reader),
-                SchemaVersions.ancestors(reader, context.id(), version));
+        Schemas.Plan plan =
+                Schemas.evolve(
+                        context.rows(version).schema(),
+                        requested,
+                        context.versions(reader),
+                        SchemaVersions.ancestors(reader, context.id(), version));
+        Ownership.of(reader, space(branch)).check(context.rows(version).schema(), plan.result());
+        return plan;
     }
 
     private boolean continues(BranchRecord branch, Schemas.Plan plan) {
@@ -183,6 +187,8 @@ public final class SchemaMigration {
                 branch.withSchema(rows.schema().version()).value(false));
         var history = context.history();
         Schema before = context.rows(branch.schemaVersion()).schema();
+        Ownership.of(tx, new BranchKeys(context.id(), branch.number()))
+                .check(before, rows.schema());
         for (TypeRowCodec type : rows.all()) {
             int number = type.type().number();
             if (before.find(number).isEmpty() && !history.hadType(before.version(), number)) {

@@ -227,4 +227,9 @@ public final class BranchKeys {
     private static Key key(Tuple tuple) {
         return Key.of(GraphKeys.GRAPH, tuple);
     }
+
+    /** See {@code Ownership}. */
+    public Key ownership() {
+        return key(root.with("o"));
+    }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -94,6 +95,7 @@ public final class CommitCodec {
 
     private static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
+        Ownership.joinCommit(tx, space.branch());
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 space.commitTuple(),

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -30,6 +31,16 @@ public final class ChangeSetCommit {
 
     public void check(ChangeSetReader reader, Violations violations) {
         new Constraints(changeSet, reader, rowMapper, violations).check(uniqueness);
+        Ownership owned =
+                Ownership.of(branchOverlay.layers().getFirst().reader(), branchOverlay.space());
+        for (ChangeSet.StagedEntity entry : changeSet.all()) {
+            owned.check(
+                            rowMapper.of(entry.ref()).type(),
+                            entry.place(),
+                            entry.before(),
+                            entry.after())
+                    .ifPresent(violations::add);
+        }
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.value.JsonEncoder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class Printer {
         var printer = new Printer();
         printer.nodes(schema);
         schema.declarations().forEach(pairs -> printer.edge(pairs.getFirst(), ends(pairs)));
-        return printer.out.toString();
+        return printer.out.isEmpty() ? Schemas.TYPED : printer.out.toString();
     }
 
     /** The schema with one declaration for each pair of ends, in the order of its edge types. */
@@ -50,7 +51,7 @@ public final class Printer {
         for (EdgeType type : schema.edges()) {
             printer.edge(type, typeName(type.from().name()) + " -> " + typeName(type.to().name()));
         }
-        return printer.out.toString();
+        return printer.out.isEmpty() ? Schemas.TYPED : printer.out.toString();
     }
 
     /** The name of a property, in backticks if it needs them. */

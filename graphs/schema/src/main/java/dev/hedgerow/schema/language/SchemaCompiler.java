@@ -73,11 +73,16 @@ public final class SchemaCompiler {
                 && tokens.getFirst().text().equals("open")) {
             return OpenCompiler.compile(tokens, problems);
         }
-        List<Declaration> declarations = Parser.parse(tokens, problems);
+        // an empty file is mostly a mistake, so a schema without types has to say so
+        boolean mayBeEmpty =
+                tokens.getFirst().kind() == Token.Kind.NAME
+                        && tokens.getFirst().text().equals("typed");
+        List<Declaration> declarations =
+                Parser.parse(tokens.subList(mayBeEmpty ? 1 : 0, tokens.size()), problems);
         if (problems.isFull()) {
             problems.throwIfAny();
         }
-        if (declarations.isEmpty() && problems.isEmpty()) {
+        if (declarations.isEmpty() && problems.isEmpty() && !mayBeEmpty) {
             problems.report(1, 1, "there is no type in the schema", "declare a node type");
         }
         Schema schema = new SchemaCompiler(problems).schema(declarations);

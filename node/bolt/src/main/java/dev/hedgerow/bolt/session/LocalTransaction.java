@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction on this node, with the results that its client has not read to their end. */
@@ -331,14 +332,23 @@ final class LocalTransaction implements OpenTransaction {
                         stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
             }
         }
-        List<PreparedQuery.Notification> warnings =
-                start.hidesWarnings() ? List.of() : stream.warnings();
+        List<Map<String, Object>> warnings =
+                start.hidesWarnings()
+                        ? List.of()
+                        : Stream.concat(
+                                        context
+                                                .useCases()
+                                                .cypher()
+                                                .behind(database, result.statement)
+                                                .stream()
+                                                .map(Summaries::behind),
+                                        stream.warnings().stream()
+                                                .map(each ->
+                                                        Summaries.notification(
+                                                                each, result.cypher)))
+                                .toList();
         if (!warnings.isEmpty()) {
-            metadata.put(
-                    "notifications",
-                    warnings.stream()
-                            .map(each -> Summaries.notification(each, result.cypher))
-                            .toList());
+            metadata.put("notifications", warnings);
         }
         metadata.putAll(bookmark());
         remove(result);

@@ -145,4 +145,19 @@ final class Summaries {
         }
         return operator;
     }
+
+    /** Only information, because drivers log every warning. */
+    static Map<String, Object> behind(String reason) {
+        return Map.of(
+                "code",
+                "Neo.ClientNotification.Statement.ResultBehind",
+                "title",
+                "The result is behind.",
+                "description",
+                reason,
+                "severity",
+                "INFORMATION",
+                "category",
+                "GENERIC");
+    }
 }

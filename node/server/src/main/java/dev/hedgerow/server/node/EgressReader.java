@@ -2,6 +2,7 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
+import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.S3Service;
 import dev.hedgerow.kernel.LocalPaths;
 import java.net.URI;
@@ -17,7 +18,13 @@ record EgressReader(ConfigurationReader reader, Path data) {
         return new NodeConfiguration.EgressSettings(
                 hosts(NodeOption.WEBHOOK_HOSTS),
                 locations(NodeOption.SOURCE_LOCATIONS, s3),
-                locations(NodeOption.EXPORT_LOCATIONS, s3));
+                locations(NodeOption.EXPORT_LOCATIONS, s3),
+                new Egress.Databases(
+                        hosts(NodeOption.SOURCE_HOSTS),
+                        reader.list(NodeOption.JDBC_DRIVERS).stream()
+                                .map(each -> reader.directory(NodeOption.JDBC_DRIVERS, each))
+                                .toList(),
+                        reader.list(NodeOption.JDBC_PARAMETERS)));
     }
 
     private AllowedHosts hosts(NodeOption option) {

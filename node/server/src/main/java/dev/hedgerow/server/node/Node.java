@@ -29,6 +29,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.csv.CsvFiles;
+import dev.hedgerow.server.rest.source.SourceMeters;
 import dev.hedgerow.service.AutomationUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
@@ -125,6 +126,7 @@ public final class Node implements AutoCloseable {
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
+        useCases.sources().start();
     }
 
     private static Egress egress(NodeConfiguration configuration) {
@@ -132,7 +134,8 @@ public final class Node implements AutoCloseable {
                 new Secrets(ClusterSetup.secretOf(configuration.data())),
                 configuration.egress().webhookHosts(),
                 configuration.egress().sourceLocations(),
-                configuration.egress().exportLocations());
+                configuration.egress().exportLocations(),
+                configuration.egress().databases());
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {
@@ -330,6 +333,7 @@ public final class Node implements AutoCloseable {
                         AutomationUseCases::failedDeliveries)
                 .description("Attempts to deliver an event that have failed")
                 .register(registry);
+        SourceMeters.register(useCases.sources(), registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, volumeId, environment);
     }
@@ -343,6 +347,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.close();
+        useCases.sources().stop();
         useCases.automation().stopSensor();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
+import dev.hedgerow.egress.Egress;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.service.UseCases.Quotas;
 import java.net.InetSocketAddress;
@@ -38,7 +39,8 @@ public record NodeConfiguration(
     public record EgressSettings(
             AllowedHosts webhookHosts,
             AllowedLocations sourceLocations,
-            AllowedLocations exportLocations) {}
+            AllowedLocations exportLocations,
+            Egress.Databases databases) {}
 
     /**
      * How the node joins a cluster.

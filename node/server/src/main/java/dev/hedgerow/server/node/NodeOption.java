@@ -95,6 +95,21 @@ public enum NodeOption {
             "HOST or HOST:PORT, with commas",
             "The hosts from which `LOAD CSV` can download, for every token that can query a graph. A name with a private or loopback "
                     + "address needs that address in the list too."),
+    SOURCE_HOSTS(
+            "source-hosts",
+            "none",
+            "HOST or HOST:PORT, with commas",
+            "The database servers that [sources](sources.md) can read. A name with a private or loopback address needs that address in the list too."),
+    JDBC_DRIVERS(
+            "jdbc-drivers",
+            "none",
+            "JAR files, with commas",
+            "The JDBC drivers for sources other than PostgreSQL. They run in the node's process."),
+    JDBC_PARAMETERS(
+            "jdbc-parameters",
+            "none",
+            "NAME or NAME=VALUE, with commas",
+            "A name allows that parameter in the address of a JDBC source. With a value, the parameter is set for all of them."),
     SOURCE_LOCATIONS(
             "source-locations",
             "none",

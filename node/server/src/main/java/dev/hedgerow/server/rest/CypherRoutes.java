@@ -251,9 +251,7 @@ final class CypherRoutes {
                                 }
                                 lines.flush();
                             });
-            lines.line(
-                    QueryLine.of(
-                            QueryViews.summary(result.stream(), summary, milliseconds(begun))));
+            lines.line(QueryLine.of(QueryViews.summary(result, summary, milliseconds(begun))));
         });
     }
 
@@ -265,7 +263,7 @@ final class CypherRoutes {
             for (List<@Nullable Object> row : response.answer().rows()) {
                 lines.line(cells.row(row));
             }
-            lines.line(QueryLine.of(QueryViews.summary(response.answer(), millis)));
+            lines.line(QueryLine.of(QueryViews.summary(response, millis)));
         });
     }
 

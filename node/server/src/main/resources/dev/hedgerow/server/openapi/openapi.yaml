@@ -23,6 +23,7 @@ tags:
   - {name: graphs, description: "Graphs, their schema, branches and history"}
   - {name: rows, description: "Writes and reads of nodes and edges"}
   - {name: cypher, description: "Cypher queries, and the releases that decide which commit they read"}
+  - {name: sources, description: "Databases and directories that graphs are kept equal to"}
   - {name: operations, description: "Background operations and their steps"}
   - {name: fleet, description: "Instances, volumes and placements"}
   - {name: cluster, description: "The members of a cluster"}
@@ -1002,6 +1003,65 @@ paths:
       responses:
         "200": {description: What readers see now, content: {application/json: {schema: {$ref: "#/components/schemas/Release"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/sources:
+    get:
+      tags: [sources]
+      operationId: listSources
+      description: |
+        The sources of the graphs that the token sees.
+      parameters: [{name: graph, in: query, description: Only that of this graph, schema: {type: string}}, {$ref: "#/components/parameters/after"}, {$ref: "#/components/parameters/limit"}]
+      responses:
+        "200": {description: A page, content: {application/json: {schema: {$ref: "#/components/schemas/SourcePage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/sources/plan:
+    post:
+      tags: [sources]
+      operationId: planSource
+      description: |
+        Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to administer all graphs.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SourceUpstream"}}}}
+      responses:
+        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/SourcePlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/source:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    get:
+      tags: [sources]
+      operationId: showSource
+      description: |
+        The source with its freshness, last failure and mapping.
+      responses:
+        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [sources]
+      operationId: addSource
+      description: |
+        Gives a typed graph a source, which is `stale` until its first load is merged. Needs the right to administer all graphs.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/AddSource"}}}}
+      responses:
+        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [sources]
+      operationId: changeSource
+      description: |
+        `touch` needs the right to write to main, and the other actions the right to administer. A snapshot follows in the background.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeSource"}}}}
+      responses:
+        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [sources]
+      operationId: removeSource
+      description: |
+        Removes the source. The graph keeps its rows, and other writers can change them.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The graph, content: {application/json: {schema: {$ref: "#/components/schemas/RemovedSource"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/lock:
     parameters: [{$ref: "#/components/parameters/graph"}]
     get:
@@ -1656,6 +1716,17 @@ components:
         holder: {type: string, maxLength: 255, description: "Names the activity. The same holder can take the lock again."}
         leaseMs: {type: integer, minimum: 1, maximum: 3600000, default: 30000}
       additionalProperties: false
+    AddSource:
+      description: "A request to give a graph a source."
+      type: object
+      required: [upstream]
+      properties:
+        upstream: {$ref: "#/components/schemas/SourceUpstream"}
+        quietMs: {type: integer, description: "Without further changes, before a refresh or promotion. Default: 5 seconds"}
+        limitMs: {type: integer, description: "After which they start in any case. Default: a minute"}
+        allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
+        replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
+      additionalProperties: false
     Backup:
       description: "A backup on the node's machine, and the newest transaction in it."
       type: object
@@ -1774,6 +1845,13 @@ components:
         file: {type: string, description: "The file name in error messages"}
         ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
         allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
+      additionalProperties: false
+    ChangeSource:
+      description: "A request to steer a source."
+      type: object
+      required: [action]
+      properties:
+        action: {type: string, enum: [touch, pause, resume, skip, rebuild, migrate]}
       additionalProperties: false
     ChangedEntity:
       description: "A changed node or relationship of an open graph."
@@ -2806,7 +2884,7 @@ components:
         truncated: {type: boolean, description: "Whether the result has more than `maxRows` rows"}
         written: {$ref: "#/components/schemas/QueryWrites", description: "The changes of a query that changed the graph, as one commit"}
         statistics: {$ref: "#/components/schemas/Statistics"}
-        warnings: {type: array, items: {type: string}, description: "About labels, types and properties that the query reads and an open graph lacks"}
+        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, and about labels, types and properties that the query reads and an open graph lacks"}
     QuerySummary:
       description: "The last line of a streamed result."
       type: object
@@ -2815,7 +2893,7 @@ components:
         truncated: {type: boolean}
         written: {$ref: "#/components/schemas/QueryWrites"}
         statistics: {$ref: "#/components/schemas/Statistics"}
-        warnings: {type: array, items: {type: string}, description: "About names that the query reads and an open graph lacks"}
+        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, and about names that the query reads and an open graph lacks"}
     QueryWrites:
       description: "What a query changed, as one commit."
       type: object
@@ -2849,6 +2927,12 @@ components:
         branch: {type: string}
         freshness: {$ref: "#/components/schemas/Freshness"}
         release: {$ref: "#/components/schemas/PinnedRelease", description: "Absent while readers follow the newest commit"}
+    RemovedSource:
+      description: "The graph that no longer has a source."
+      type: object
+      required: [graph]
+      properties:
+        graph: {type: string}
     RenameGraph:
       description: "The new name of a graph."
       type: object
@@ -3222,6 +3306,90 @@ components:
         memoryBytes: {type: integer, description: "The most memory for rows that one kept"}
         lastAt: {type: string, format: date-time}
         plan: {type: array, items: {$ref: "#/components/schemas/PlanStep"}}
+    Source:
+      description: "The database or directory to which some types of a graph's main are kept equal."
+      type: object
+      required: [graph, address, mode, state, quietMs, limitMs, allowProtected, types, notes, skipped, history]
+      properties:
+        graph: {type: string}
+        address: {type: string}
+        mode: {type: string, enum: [follow, refresh]}
+        state: {type: string, enum: [fresh, stale, behind, paused], description: "Stale while a snapshot is pending; behind while the log is late or cannot be read"}
+        behind: {$ref: "#/components/schemas/SourcePeriod", description: "Since when and why it is not fresh"}
+        tenant: {$ref: "#/components/schemas/SourceTenant"}
+        quietMs: {type: integer}
+        limitMs: {type: integer}
+        allowProtected: {type: boolean}
+        log: {$ref: "#/components/schemas/SourceLog"}
+        failure: {$ref: "#/components/schemas/SourceFailure", description: "The last one, also if it is over"}
+        operation: {type: string, description: "The id of the latest rebuild or promotion"}
+        types: {type: array, items: {type: string}, description: "Those that belong to it"}
+        notes: {type: array, items: {type: string}}
+        skipped: {type: array, items: {type: string}, description: "Rows that are left out, by table and key"}
+        history: {type: array, items: {$ref: "#/components/schemas/SourcePeriod"}, description: "The last 100 times in which it was not fresh, oldest first"}
+        mapping: {type: array, items: {type: object}, description: "Only in a response about one source"}
+    SourceFailure:
+      description: "A failure of a source, with the rows that break a rule."
+      type: object
+      required: [at, code, detail, rows]
+      properties:
+        at: {type: string, format: date-time}
+        code: {type: string}
+        detail: {type: string}
+        rows: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+    SourceLog:
+      description: "The change log of a followed source."
+      type: object
+      required: [slot, retainedBytes]
+      properties:
+        slot: {type: string, description: "Shared by the sources with the same address; in PostgreSQL the name of the replication slot"}
+        position: {type: string, description: "Main has every transaction before it"}
+        retainedBytes: {type: integer, description: "Of its log that the database keeps for the slot"}
+    SourcePage:
+      description: "Sources by the name of their graph. `next` is the position of the next page."
+      type: object
+      required: [sources]
+      properties:
+        sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
+        next: {type: string}
+    SourcePeriod:
+      description: "A time in which a graph was behind its source. It has no end while it lasts."
+      type: object
+      required: [since, reason]
+      properties:
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        reason: {type: string}
+    SourcePlan:
+      description: "What a source would become."
+      type: object
+      required: [mode, mapping, notes, problems]
+      properties:
+        mode: {type: string}
+        mapping: {type: array, items: {type: object}}
+        schema: {type: string, description: "Absent if there are problems"}
+        notes: {type: array, items: {type: string}, description: "Guesses and omissions"}
+        problems: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+    SourceTenant:
+      description: "Restricts every table that has the column to the rows with this value."
+      type: object
+      required: [column, value]
+      properties:
+        column: {type: string}
+        value: {type: string}
+      additionalProperties: false
+    SourceUpstream:
+      description: "What a source reads."
+      type: object
+      required: [address]
+      properties:
+        address: {type: string, description: "`postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the node"}
+        password: {type: string, description: "Stored encrypted, and never returned"}
+        mode: {type: string, enum: [follow, refresh], description: "Default: `follow` for PostgreSQL and DynamoDB"}
+        tables: {type: array, items: {type: string}, description: "Names or patterns such as `public.*`. Default: all"}
+        mapping: {type: array, items: {type: object}, description: "In the place of `tables`: that of a plan, edited"}
+        tenant: {$ref: "#/components/schemas/SourceTenant"}
+      additionalProperties: false
     StartExport:
       description: "An export that the node writes."
       type: object

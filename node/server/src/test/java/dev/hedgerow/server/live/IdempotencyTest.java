@@ -92,6 +92,7 @@ class IdempotencyTest {
                 Map.of("folder", folder.resolve("other").toString()));
         tokens(writes);
         automation(writes);
+        sources(writes);
 
         tables(writes);
         server.towns("spare");
@@ -151,6 +152,27 @@ class IdempotencyTest {
         writes.put(
                 "POST /v1/webhooks/{name}/test",
                 new Write("/v1/webhooks/one/test", "", "/v1/webhooks/other/test", ""));
+    }
+
+    private void sources(Map<String, Write> writes) {
+        var fed = new FedGraph(server, "fed");
+        Map<String, ?> upstream = Map.of("address", fed.file("items.csv", "id\n1\n"));
+        String route = " /v1/graphs/{graph}/source";
+        put(
+                writes,
+                "PUT" + route,
+                fed.path("/source"),
+                Map.of("upstream", upstream),
+                Map.of("upstream", upstream, "quietMs", 1));
+        put(
+                writes,
+                "POST" + route,
+                fed.path("/source"),
+                Map.of("action", "pause"),
+                Map.of("action", "resume"));
+        writes.put(
+                "DELETE" + route,
+                new Write(fed.path("/source"), null, "/v1/graphs/towns/source", null));
     }
 
     private void tokens(Map<String, Write> writes) {
@@ -433,6 +455,10 @@ class IdempotencyTest {
     /** The response without values that change with time or are returned only once. */
     private static JsonNode lasting(LiveServer.Answer answer) {
         var json = (ObjectNode) single(answer);
+        if (json.has("quietMs")) {
+            // the first load of a source runs meanwhile
+            json.remove(List.of("behind", "operation", "types", "history"));
+        }
         if (json.path("operation").isObject()) {
             json.set("operation", json.get("operation").get("id"));
         }

@@ -206,6 +206,7 @@ class OpenapiLiveTest {
             imports();
             queries();
             automation();
+            sources();
             access();
             node();
             failures();
@@ -379,6 +380,18 @@ class OpenapiLiveTest {
             server.post("/v1/graphs", Map.of("name", "open"));
             server.post("/v1/graphs/open/branches", Map.of("name", "try"));
             recorded("unifyDuplicates", server.post("/v1/graphs/open/merge/unify", merge));
+        }
+
+        private void sources() {
+            var fed = new FedGraph(server, "fed");
+            var upstream = Map.of("address", fed.file("items.csv", "id\n1\n"));
+            recorded("planSource", server.post("/v1/sources/plan", upstream));
+            recorded("addSource", fed.tryAdd(upstream));
+            fed.await("fresh");
+            recorded("changeSource", server.post(fed.path("/source"), Map.of("action", "pause")));
+            recorded("showSource", server.get(fed.path("/source")));
+            recorded("listSources", server.get("/v1/sources"));
+            recorded("removeSource", server.delete(fed.path("/source")));
         }
 
         private void automation() {

@@ -23,6 +23,7 @@ final class ReadOnly {
                     "/v1/graphs/{graph}/compare",
                     "/v1/graphs/{graph}/schema/plan",
                     "/v1/schema/plan",
+                    "/v1/sources/plan",
                     "/v1/cluster/join",
                     "/v1/session");
 

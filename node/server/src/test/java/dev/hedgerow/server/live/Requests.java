@@ -115,6 +115,10 @@ final class Requests {
         bodies.put("POST " + schedule + "/pause", "");
         bodies.put("POST " + schedule + "/resume", "");
         bodies.put("PUT /v1/webhooks/{name}", WEBHOOK);
+        bodies.put("POST /v1/sources/plan", Map.of("address", "nowhere"));
+        bodies.put(
+                "PUT /v1/graphs/{graph}/source", Map.of("upstream", Map.of("address", "nowhere")));
+        bodies.put("POST /v1/graphs/{graph}/source", Map.of("action", "pause"));
         bodies.put("POST /v1/webhooks/{name}/test", "");
     }
 

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
+import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -55,6 +56,15 @@ public final class Copies {
                                 .map(DeletedGraphs.DeletedGraph::entry)
                                 .filter(other -> other.name().equals(graph.name()))
                                 .map(other -> "%s had the same name".formatted(other.id())));
+        sources.put(
+                "source",
+                (now, graph) ->
+                        SourceStore.SETTINGS
+                                .find(now, graph.id().value())
+                                .map(each ->
+                                        "what %s still has returns with the next snapshot"
+                                                .formatted(each.address()))
+                                .stream());
         sources.put(
                 "logs",
                 (_, _) ->

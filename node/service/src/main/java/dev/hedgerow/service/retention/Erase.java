@@ -26,6 +26,7 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.review.ReviewEraser;
 import dev.hedgerow.service.review.ReviewStore;
+import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -303,6 +304,7 @@ public final class Erase implements OperationType<Erase.Request> {
     private List<String> purge(GraphId graph, boolean isWhole, Steps steps) {
         var ranges = new ArrayList<>(ReviewStore.keys(graph));
         ranges.add(Operations.keys());
+        ranges.addAll(SourceStore.erase(store, graph, isWhole, settle(steps)));
         ranges.add(Graphs.keys(graph));
         var members = new ArrayList<String>();
         Runnable files =

@@ -16,6 +16,7 @@ import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.automation.Webhook;
 import dev.hedgerow.service.job.RemoveGraph;
+import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -73,6 +74,8 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
 
     /** {@link #delete} that also cancels erasures. The caller then purges the graph. */
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
+        // its replication slot would keep the log of the database for a week
+        var _ = SourceStore.remove(tx, graph.id());
         deleted.delete(tx, graph.id());
         new Schedules(parts.operations()).pauseGroup(tx, graph.id().value());
         var _ =

@@ -18,6 +18,7 @@ import dev.hedgerow.service.RowSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts query results, freshness and releases to records of the API. */
@@ -111,7 +112,7 @@ public final class QueryViews {
                 answer.truncated(),
                 written(answer),
                 statistics(answer, totalMs),
-                warnings(answer.warnings()));
+                warnings(response.behind(), answer.warnings()));
     }
 
     public static QueryResult.Header header(CypherUseCases.QueryResponse response) {
@@ -161,33 +162,40 @@ public final class QueryViews {
         return type;
     }
 
-    public static QueryResult.Summary summary(QueryAnswer answer, double totalMs) {
+    public static QueryResult.Summary summary(
+            CypherUseCases.QueryResponse response, double totalMs) {
+        QueryAnswer answer = response.answer();
         return new QueryResult.Summary(
                 answer.truncated(),
                 written(answer),
                 statistics(answer, totalMs),
-                warnings(answer.warnings()));
+                warnings(response.behind(), answer.warnings()));
     }
 
     public static QueryResult.Summary summary(
-            QueryStream stream, QueryStream.Summary summary, double totalMs) {
+            CypherUseCases.QueryRows result, QueryStream.Summary summary, double totalMs) {
         return new QueryResult.Summary(
                 summary.truncated(),
                 Optional.empty(),
                 new QueryResult.Statistics(
                         summary.rows(), rounded(summary.milliseconds()), rounded(totalMs)),
-                warnings(stream.warnings()));
+                warnings(result.behind(), result.stream().warnings()));
     }
 
-    private static Optional<List<String>> warnings(List<PreparedQuery.Notification> warnings) {
-        return warnings.isEmpty()
+    private static Optional<List<String>> warnings(
+            List<String> behind, List<PreparedQuery.Notification> warnings) {
+        return behind.isEmpty() && warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        warnings.stream()
-                                .map(each ->
-                                        "%d:%d: %s"
-                                                .formatted(
-                                                        each.line(), each.column(), each.message()))
+                        Stream.concat(
+                                        behind.stream(),
+                                        warnings.stream()
+                                                .map(each ->
+                                                        "%d:%d: %s"
+                                                                .formatted(
+                                                                        each.line(),
+                                                                        each.column(),
+                                                                        each.message())))
                                 .toList());
     }
 

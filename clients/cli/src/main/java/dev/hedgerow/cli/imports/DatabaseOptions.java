@@ -1,0 +1,64 @@
+package dev.hedgerow.cli.imports;
+
+import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.sources.Connectors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The options that choose the tables and rows of a database. */
+final class DatabaseOptions {
+    @Option(
+            names = "--tables",
+            paramLabel = "TABLE",
+            split = ",",
+            description = "Of a database: names or patterns, such as 'public.*'. Default: all")
+    List<String> tables = new ArrayList<>();
+
+    @Option(
+            names = "--mapping",
+            paramLabel = "FILE",
+            description = "Of a database: a mapping from 'hedgerow source plan --save', edited")
+    Optional<Path> file = Optional.empty();
+
+    void requireFor(String input) {
+        if ((!tables.isEmpty() || file.isPresent()) && !Connectors.isPostgres(input)) {
+            throw UsageErrors.of("--tables and --mapping are only for postgresql://");
+        }
+    }
+
+    Optional<List<Map<String, Object>>> mapping() throws IOException {
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!tables.isEmpty()) {
+            throw UsageErrors.of("Give either --tables or --mapping");
+        }
+        try {
+            return Optional.of(
+                    new JsonMapper()
+                            .readValue(
+                                    InputFiles.text(file.get()),
+                                    new TypeReference<List<Map<String, Object>>>() {}));
+        } catch (JacksonException e) {
+            throw UsageErrors.of(
+                    "%s is not a JSON array of tables: %s"
+                            .formatted(file.get(), e.getOriginalMessage()));
+        }
+    }
+
+    /** Arguments are visible to every user of the machine. */
+    static Optional<String> password(Session session, String address) {
+        return session.variable("HEDGEROW_SOURCE_PASSWORD")
+                .filter(_ -> Connectors.isPostgres(address) || address.startsWith("jdbc:"));
+    }
+}

@@ -1,0 +1,277 @@
+package dev.hedgerow.cli.imports;
+
+import dev.hedgerow.api.Source;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schemas;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The command {@code source}. */
+@Command(name = "source", description = "Keep a graph equal to a database or directory")
+public final class SourceCommands {
+    private static final String ADDRESS =
+            "postgresql://USER@HOST/DATABASE, jdbc:DRIVER://USER@HOST:PORT/DATABASE, dynamodb://TABLE, s3://BUCKET/PREFIX, or a directory of the node. The password is in HEDGEROW_SOURCE_PASSWORD";
+
+    /** What {@code plan} and {@code add} read. */
+    static final class UpstreamOptions {
+        @Mixin DatabaseOptions database = new DatabaseOptions();
+
+        @Option(
+                names = "--mode",
+                paramLabel = "follow|refresh",
+                description = "Default: follow the log of PostgreSQL and DynamoDB")
+        Optional<String> mode = Optional.empty();
+
+        @Option(
+                names = "--tenant",
+                paramLabel = "COLUMN=VALUE",
+                description = "Only these rows of the tables that have the column")
+        Optional<String> tenant = Optional.empty();
+
+        Source.Upstream of(Session session, String address) throws IOException {
+            if (tenant.filter(each -> !each.contains("=")).isPresent()) {
+                throw UsageErrors.of("--tenant takes COLUMN=VALUE");
+            }
+            return new Source.Upstream(
+                    address,
+                    DatabaseOptions.password(session, address),
+                    mode,
+                    Optional.of(database.tables),
+                    database.mapping(),
+                    tenant.map(each -> each.split("=", 2))
+                            .map(pair -> new Source.Tenant(pair[0], pair[1])));
+        }
+    }
+
+    private final Session session;
+
+    public SourceCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "plan", description = "Show the schema that a source would give a graph")
+    int plan(
+            @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
+            @Mixin UpstreamOptions options,
+            @Option(
+                            names = "--save",
+                            paramLabel = "FILE",
+                            description = "Write the mapping, to edit it")
+                    Optional<Path> save)
+            throws IOException {
+        Source.Plan plan = session.node().sources().plan(options.of(session, address));
+        if (save.isPresent()) {
+            Files.writeString(
+                    save.get(),
+                    new JsonMapper()
+                                    .writerWithDefaultPrettyPrinter()
+                                    .writeValueAsString(plan.mapping())
+                            + "\n");
+        }
+        requireNoProblems(plan);
+        return session.answer(
+                plan,
+                _ -> {
+                    plan.schema().orElseThrow().lines().forEach(session::print);
+                    plan.notes().forEach(each -> session.print("// " + each));
+                });
+    }
+
+    private static void requireNoProblems(Source.Plan plan) {
+        if (!plan.problems().isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The tables cannot be mapped as they are; 'hedgerow source plan --save FILE' writes the mapping",
+                    plan.problems());
+        }
+    }
+
+    @Command(
+            name = "add",
+            description =
+                    "Give a graph a source, and wait for its first load. A missing graph is created")
+    int add(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
+            @Mixin UpstreamOptions options,
+            @Option(
+                            names = "--quiet-seconds",
+                            paramLabel = "N",
+                            description =
+                                    "Refresh and promote after this time without a change. Default: 5")
+                    Optional<Integer> quiet,
+            @Option(
+                            names = "--limit-seconds",
+                            paramLabel = "N",
+                            description =
+                                    "Refresh and promote at the latest after this time. Default: 60")
+                    Optional<Integer> limit,
+            @Option(names = "--allow-protected", description = "Let it commit to a protected main")
+                    boolean allowProtected,
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Replace the graph's source, and the rows of types that it has already")
+                    boolean replace)
+            throws IOException {
+        var request =
+                new Source.AddSource(
+                        options.of(session, address),
+                        quiet.map(each -> each * 1000L),
+                        limit.map(each -> each * 1000L),
+                        Optional.of(allowProtected),
+                        Optional.of(replace));
+        try {
+            session.node().graphs().show(graph);
+        } catch (ClientException e) {
+            if (e.failure().filter(Failure.GRAPH_NOT_FOUND::equals).isEmpty()) {
+                throw e;
+            }
+            requireNoProblems(session.node().sources().plan(request.upstream()));
+            session.node().graphs().create(graph, Schemas.TYPED);
+        }
+        return await(session.node().sources().add(graph, request));
+    }
+
+    @Command(name = "show", description = "Show a source with its freshness and last failure")
+    int show(@Parameters(paramLabel = "GRAPH") String graph) {
+        return session.answer(session.node().sources().show(graph), this::print);
+    }
+
+    @Command(name = "list", description = "List the sources")
+    int list() {
+        List<Source> sources = session.node().sources().list();
+        Table table = Table.of("GRAPH", "ADDRESS", "MODE", "STATE");
+        sources.forEach(each -> table.row(each.graph(), each.address(), each.mode(), state(each)));
+        return session.answer(sources, _ -> session.table(table, "There are no sources."));
+    }
+
+    @Command(name = "touch", description = "Say that a refreshed source has changed")
+    int touch(@Parameters(paramLabel = "GRAPH") String graph) {
+        return session.answer(change(graph, "touch"), this::print);
+    }
+
+    @Command(
+            name = "pause",
+            description = "Stop at a committed position; the database keeps its log from there")
+    int pause(@Parameters(paramLabel = "GRAPH") String graph) {
+        return session.answer(change(graph, "pause"), this::print);
+    }
+
+    @Command(name = "resume", description = "Continue after a pause or a failure")
+    int resume(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Option(names = "--skip", description = "Leave out the rows that the failure names")
+                    boolean skip) {
+        return await(change(graph, skip ? "skip" : "resume"));
+    }
+
+    @Command(name = "rebuild", description = "Load a new snapshot, with the rows that were skipped")
+    int rebuild(@Parameters(paramLabel = "GRAPH") String graph) {
+        return await(change(graph, "rebuild"));
+    }
+
+    @Command(
+            name = "migrate",
+            description = "Rebuild, and drop or convert what the database has dropped or changed")
+    int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
+        return await(change(graph, "migrate"));
+    }
+
+    @Command(name = "remove", description = "Remove a source; the graph keeps its rows")
+    int remove(@Parameters(paramLabel = "GRAPH") String graph) {
+        return session.answer(
+                session.node().sources().remove(graph),
+                _ -> session.print("Removed the source of " + graph));
+    }
+
+    private Source change(String graph, String action) {
+        return session.node().sources().change(graph, action);
+    }
+
+    private int await(Source before) {
+        Source source;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            source =
+                    session.node()
+                            .sources()
+                            .await(
+                                    before,
+                                    operation ->
+                                            operation
+                                                    .progress()
+                                                    .ifPresent(
+                                                            ImportContext.listener(bar)::working));
+        }
+        if (source.failure().isPresent() && Set.of("stale", "paused").contains(source.state())) {
+            Source.Fault fault = source.failure().get();
+            throw HedgerowException.refused(
+                    Failure.valueOf(fault.code().toUpperCase(Locale.ROOT)),
+                    (source.state().equals("paused")
+                                    ? "The source is paused. "
+                                    : "The source will try again. ")
+                            + fault.detail(),
+                    fault.rows());
+        }
+        return session.answer(source, this::print);
+    }
+
+    private static String state(Source source) {
+        return source.state()
+                + source.behind()
+                        .map(each ->
+                                " since %s: %s"
+                                        .formatted(TextFormat.moment(each.since()), each.reason()))
+                        .orElse("");
+    }
+
+    private void print(Source source) {
+        Table table = Table.of("GRAPH", source.graph());
+        table.row("address", source.address());
+        table.row("mode", source.mode());
+        source.tenant().ifPresent(each -> table.row("tenant", each.column() + "=" + each.value()));
+        table.row("state", state(source));
+        table.row("types", String.join(", ", source.types()));
+        source.log()
+                .ifPresent(log ->
+                        table.row(
+                                "log",
+                                "at %s; %s keeps %s"
+                                        .formatted(
+                                                log.position().orElse("no position"),
+                                                log.slot(),
+                                                TextFormat.bytes(log.retainedBytes()))));
+        table.print(session.terminal());
+        source.notes().forEach(each -> session.print("Note: " + TextFormat.plain(each)));
+        source.skipped().forEach(each -> session.print("Skipped: " + TextFormat.plain(each)));
+        source.failure()
+                .ifPresent(fault -> {
+                    session.print(
+                            "Last failure, %s: %s"
+                                    .formatted(
+                                            TextFormat.moment(fault.at()),
+                                            TextFormat.plain(fault.detail())));
+                    fault.rows().stream()
+                            .skip(1)
+                            .forEach(each ->
+                                    session.print("  " + TextFormat.plain(each.toString())));
+                });
+    }
+}

@@ -1,0 +1,145 @@
+package dev.hedgerow.graph.branch;
+
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The types and properties of a branch that only its source may change, stored as {@code ((type,
+ * property…)…)}.
+ *
+ * <p>The source writes through the same paths as everyone: mutations, loads and merges. It is known
+ * by a scoped value, which also carries the write of its checkpoint into whichever transaction
+ * makes the commit.
+ */
+public final class Ownership {
+    private static final Ownership NONE = new Ownership(Map.of());
+    private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();
+    private static final String ADVICE =
+            "change it in the source, or end that with 'hedgerow source remove'";
+
+    private final Map<String, List<String>> types;
+
+    private Ownership(Map<String, List<String>> types) {
+        this.types = types;
+    }
+
+    /** What the current writer must not change. */
+    public static Ownership of(Reader reader, BranchKeys space) {
+        return space.branch() != BranchRecord.MAIN || OWNER.isBound()
+                ? NONE
+                : reader.get(space.ownership()).map(entry -> decode(entry.tuple())).orElse(NONE);
+    }
+
+    private static Ownership decode(Tuple stored) {
+        var types = new TreeMap<String, List<String>>();
+        for (int i = 0; i < stored.size(); i++) {
+            Tuple type = stored.tuple(i);
+            types.put(
+                    type.string(0),
+                    IntStream.range(1, type.size()).mapToObj(type::string).toList());
+        }
+        return new Ownership(types);
+    }
+
+    public static void write(Transaction tx, BranchKeys space, Map<String, Set<String>> types) {
+        if (types.isEmpty()) {
+            tx.delete(space.ownership());
+            return;
+        }
+        tx.put(
+                space.ownership(),
+                Tuple.ofAll(
+                        types.entrySet().stream()
+                                .map(each ->
+                                        Tuple.of(each.getKey()).with(each.getValue().toArray()))
+                                .toList()));
+    }
+
+    public static <T> T asOwner(Consumer<Transaction> inCommit, Supplier<T> writes) {
+        return ScopedValue.where(OWNER, inCommit).call(writes::get);
+    }
+
+    public static void joinCommit(Transaction tx, long branch) {
+        if (branch == BranchRecord.MAIN && OWNER.isBound()) {
+            OWNER.get().accept(tx);
+        }
+    }
+
+    public boolean covers(EntityType type) {
+        return types.containsKey(type.name());
+    }
+
+    /** Why a row cannot change from one state to another; null is no row. */
+    public Optional<Violation> check(
+            EntityType type,
+            String place,
+            @Nullable Map<Integer, Object> before,
+            @Nullable Map<Integer, Object> after) {
+        List<String> properties = types.get(type.name());
+        if (properties == null || Objects.equals(before, after)) {
+            return Optional.empty();
+        }
+        Optional<String> changed =
+                before == null || after == null
+                        ? Optional.of(type.name())
+                        : properties.stream()
+                                .flatMap(name -> type.property(name).stream())
+                                .filter(each ->
+                                        !Objects.equals(
+                                                before.get(each.number()),
+                                                after.get(each.number())))
+                                .findFirst()
+                                .map(each -> type.name() + "." + each.name());
+        return changed.map(
+                name -> new Violation(place, name + " belongs to the source of the graph", ADVICE));
+    }
+
+    /**
+     * A rename, a drop and a conversion all give a name another number.
+     *
+     * @throws HedgerowException SCHEMA_INVALID
+     */
+    public void check(Schema before, Schema after) {
+        types.forEach((name, properties) -> {
+            if (!numbers(before, name, properties).equals(numbers(after, name, properties))) {
+                throw HedgerowException.of(
+                        Failure.SCHEMA_INVALID,
+                        "%s belongs to the source of the graph, and so do its properties %s: %s"
+                                .formatted(name, properties, ADVICE));
+            }
+        });
+    }
+
+    private static List<Integer> numbers(Schema schema, String name, List<String> properties) {
+        return Stream.<EntityType>concat(schema.node(name).stream(), schema.edge(name).stream())
+                .flatMap(type ->
+                        Stream.concat(
+                                Stream.of(type.number()),
+                                properties.stream()
+                                        .map(each ->
+                                                type.property(each)
+                                                        .map(Property::number)
+                                                        .orElse(0))))
+                .toList();
+    }
+}

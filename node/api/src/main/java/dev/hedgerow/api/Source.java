@@ -1,0 +1,130 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
+import dev.hedgerow.kernel.Violation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The database or directory to which some types of a graph's main are kept equal.
+ *
+ * @param state stale while a snapshot is pending; behind while the log is late or cannot be read
+ * @param behind since when and why it is not fresh
+ * @param failure the last one, also if it is over
+ * @param operation the id of the latest rebuild or promotion
+ * @param types those that belong to it
+ * @param skipped rows that are left out, by table and key
+ * @param history the last 100 times in which it was not fresh, oldest first
+ * @param mapping only in a response about one source
+ */
+public record Source(
+        String graph,
+        String address,
+        @Constraint(oneOf = {"follow", "refresh"}) String mode,
+        @Constraint(oneOf = {"fresh", "stale", "behind", "paused"}) String state,
+        Optional<Period> behind,
+        Optional<Tenant> tenant,
+        long quietMs,
+        long limitMs,
+        boolean allowProtected,
+        Optional<Log> log,
+        Optional<Fault> failure,
+        Optional<String> operation,
+        List<String> types,
+        List<String> notes,
+        List<String> skipped,
+        List<Period> history,
+        Optional<List<Map<String, Object>>> mapping) {
+    /** Sources by the name of their graph. {@code next} is the position of the next page. */
+    @SchemaName("SourcePage")
+    public record Page(List<Source> sources, Optional<String> next) {}
+
+    /** A time in which a graph was behind its source. It has no end while it lasts. */
+    @SchemaName("SourcePeriod")
+    public record Period(Instant since, Optional<Instant> until, String reason) {}
+
+    /** Restricts every table that has the column to the rows with this value. */
+    @SchemaName("SourceTenant")
+    public record Tenant(String column, String value) {}
+
+    /**
+     * The change log of a followed source.
+     *
+     * @param slot shared by the sources with the same address; in PostgreSQL the name of the
+     *     replication slot
+     * @param position main has every transaction before it
+     * @param retainedBytes of its log that the database keeps for the slot
+     */
+    @SchemaName("SourceLog")
+    public record Log(String slot, Optional<String> position, long retainedBytes) {}
+
+    /** A failure of a source, with the rows that break a rule. */
+    @SchemaName("SourceFailure")
+    public record Fault(Instant at, String code, String detail, List<Violation> rows) {}
+
+    /**
+     * What a source reads.
+     *
+     * @param address {@code postgresql://USER@HOST/DATABASE}, {@code
+     *     jdbc:DRIVER://USER@HOST:PORT/DATABASE}, {@code dynamodb://TABLE}, {@code
+     *     s3://BUCKET/PREFIX}, or a directory of the node
+     * @param password stored encrypted, and never returned
+     * @param mode default: {@code follow} for PostgreSQL and DynamoDB
+     * @param tables names or patterns such as {@code public.*}. Default: all
+     * @param mapping in the place of {@code tables}: that of a plan, edited
+     */
+    @SchemaName("SourceUpstream")
+    public record Upstream(
+            String address,
+            Optional<String> password,
+            @Constraint(oneOf = {"follow", "refresh"}) Optional<String> mode,
+            Optional<List<String>> tables,
+            Optional<List<Map<String, Object>>> mapping,
+            Optional<Tenant> tenant) {
+        @Override
+        public String toString() {
+            return address;
+        }
+    }
+
+    /**
+     * What a source would become.
+     *
+     * @param schema absent if there are problems
+     * @param notes guesses and omissions
+     */
+    @SchemaName("SourcePlan")
+    public record Plan(
+            String mode,
+            List<Map<String, Object>> mapping,
+            Optional<String> schema,
+            List<String> notes,
+            List<Violation> problems) {}
+
+    /**
+     * A request to give a graph a source.
+     *
+     * @param quietMs without further changes, before a refresh or promotion. Default: 5 seconds
+     * @param limitMs after which they start in any case. Default: a minute
+     * @param allowProtected whether it may commit to a protected main
+     * @param replace whether it replaces a source, and the rows of existing types
+     */
+    public record AddSource(
+            Upstream upstream,
+            Optional<Long> quietMs,
+            Optional<Long> limitMs,
+            Optional<Boolean> allowProtected,
+            Optional<Boolean> replace) {}
+
+    /** A request to steer a source. */
+    public record ChangeSource(
+            @Constraint(oneOf = {"touch", "pause", "resume", "skip", "rebuild", "migrate"})
+                    String action) {}
+
+    /** The graph that no longer has a source. */
+    @SchemaName("RemovedSource")
+    public record Removed(String graph) {}
+}

@@ -1,0 +1,97 @@
+/** The source of a graph: its state, its lag over time, and its last failure. */
+import { useQuery } from "@tanstack/react-query";
+import type { Source, SourcePage } from "../base/api";
+import { get, graphPath, useCaller } from "../base/data";
+import { count, dayAndTime, moment, plural } from "../base/format";
+import { refreshMs } from "../base/live";
+import { Button, Chip, Failure, Link, Time, type Tone } from "../base/parts";
+import { useAction } from "../operate/data";
+
+const POLL_MS = 2000;
+const DAY_MS = 86_400_000;
+const SPAN_MIN_MS = 60_000;
+const TONES: Record<Source["state"], Tone> = { fresh: "good", stale: "warn", behind: "warn", paused: "bad" };
+
+/** A sawtooth: the lag grows while the graph is behind, and ends when it has caught up. */
+function Lag({ source, now }: { source: Source; now: number }) {
+    const periods = source.history
+        .map((each) => ({ ...each, from: Date.parse(each.since), to: each.until ? Date.parse(each.until) : now }))
+        .filter((each) => each.to > now - DAY_MS);
+    const start = Math.min(now - SPAN_MIN_MS, periods[0]?.from ?? now - DAY_MS);
+    const longest = Math.max(0, ...periods.map((each) => each.to - each.from));
+    const x = (time: number) => (100 * (time - start)) / (now - start);
+    const caption = periods.length ? `Behind for at most ${count(Math.ceil(longest / 1000))} s` : "Always fresh";
+    return (
+        <figure>
+            <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label={caption}>
+                {periods.map(({ since, from, to, reason }) => (
+                    <polygon
+                        key={since + to}
+                        points={`${x(from)},1 ${x(to)},${1 - (to - from) / (longest || 1)} ${x(to)},1`}
+                    >
+                        <title>{`${moment(since)}: ${reason}`}</title>
+                    </polygon>
+                ))}
+            </svg>
+            <figcaption className="muted">
+                <span>{dayAndTime(new Date(start).toISOString())}</span>
+                <span>{caption}</span>
+                <span>now</span>
+            </figcaption>
+        </figure>
+    );
+}
+
+export function SourceCard({ graph }: { graph: string }) {
+    const { data, dataUpdatedAt, refetch } = useQuery({
+        queryKey: ["source", graph],
+        queryFn: ({ signal }) => get<SourcePage>(`/v1/sources?graph=${encodeURIComponent(graph)}`, signal),
+        placeholderData: undefined,
+        refetchInterval: ({ state }) => (state.data?.sources.length ? POLL_MS : refreshMs()),
+    });
+    const maySteer = useCaller().data?.right === "administer";
+    const { busy, error, run } = useAction();
+    const source = data?.sources[0];
+    if (!source) {
+        return null;
+    }
+    const { behind, failure, operation, skipped, state } = source;
+    const button = (label: string) =>
+        maySteer && (
+            <Button
+                small
+                disabled={busy}
+                onClick={() =>
+                    void run(`${graphPath(graph)}/source`, { action: label.toLowerCase() }).then(() => refetch())
+                }
+            >
+                {label}
+            </Button>
+        );
+    return (
+        <section className="card graph-source" aria-label="Source">
+            <header>
+                <Chip tone={TONES[state]}>{state}</Chip>
+                <p>
+                    {source.mode === "follow" ? "Follows" : "Refreshed from"} <code>{source.address}</code>
+                </p>
+                {operation && <Link to={{ view: "operations", id: operation }}>Last operation</Link>}
+                {button(state === "paused" ? "Resume" : "Pause")}
+                {button("Rebuild")}
+            </header>
+            {behind && (
+                <p>
+                    Fell behind <Time of={behind.since} />: {behind.reason}.
+                </p>
+            )}
+            <Lag source={source} now={dataUpdatedAt} />
+            {skipped.length > 0 && <p title={skipped.join("\n")}>{plural(skipped.length, "skipped row")}</p>}
+            {failure && (
+                <p className={behind ? "" : "muted"}>
+                    Last failure, <Time of={failure.at} />: {failure.detail}
+                </p>
+            )}
+            {error && <Failure error={error} />}
+        </section>
+    );
+}
