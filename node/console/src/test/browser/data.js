@@ -1,5 +1,6 @@
 /** Brings data in and changes it: imports of files, edits of rows, branches and history, in the session of `console.js`. */
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { api, checkView, link, page, step } from "./browser.js";
 
 const csv = (name, text) => ({ name, mimeType: "text/csv", buffer: Buffer.from(text) });
@@ -49,6 +50,16 @@ async function newerFilesBecomeAReview() {
     await files.setInputFiles([CLIENTS, ORDERS]);
     await page.getByRole("button", { name: "Load 7 rows" }).waitFor();
     await checkView("import");
+    await page.goto(link("/"));
+    await page.getByRole("button", { name: "Import files" }).waitFor();
+    await files.setInputFiles([CLIENTS, csv("orders.csv", "id,client_no\n1,2,3\n2,C1\n3,C2\n")]);
+    await page.getByLabel("Bad rows of orders.csv").selectOption("Skip bad rows");
+    await page.getByText("1 row cannot be read, such as line 2").waitFor();
+    const orders = page.getByRole("region", { name: "Order", exact: true });
+    await orders.getByLabel("Reference of client_no").selectOption("no reference");
+    await orders.getByLabel("Property of client_no").waitFor();
+    await orders.getByLabel("Reference of client_no").selectOption("refers to Client");
+    await orders.getByLabel("Relationship of client_no").waitFor();
 }
 
 /** Replaces the value of a cell, by keys. */
@@ -85,6 +96,10 @@ async function rowsAreEditedTogether() {
         ["C1", "Ada L."],
         ["C3", "Eve"],
     ]);
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Export" }).click();
+    await page.getByRole("option", { name: /^CSV/ }).click();
+    assert.match(await readFile(await (await download).path(), "latin1"), /C1,C1,Ada L\.[^]*manifest\.json/);
 }
 
 async function protectedBranchGetsAReview() {

@@ -217,6 +217,8 @@ export interface ColumnChoice {
     type?: string;
     /** For a column with references, the type of the relationships */
     edge?: string;
+    /** The type or file whose keys the column has, `Type.column` for another unique column, or empty for none */
+    refersTo?: string;
     leftOut?: boolean;
 }
 
@@ -540,6 +542,14 @@ export interface FileChoice {
     /** The columns that identify a row */
     key?: string[];
     columns?: Record<string, ColumnChoice>;
+    /** Of a CSV file, such as `windows-1252`; UTF-8 by default */
+    encoding?: string;
+    /** Whether the first line of a CSV file names its columns; by default, the values show it */
+    header?: boolean;
+    /** Whether 01/02/2026 is in February; by default, other values must show it */
+    dayFirst?: boolean;
+    /** Whether rows that cannot be read are left out and counted */
+    skipBadRows?: boolean;
 }
 
 /** A search by property values. */
@@ -1190,6 +1200,8 @@ export interface ProposedTable {
     nulls: Record<string, string[]>;
     /** The columns that are not loaded */
     leftOut: string[];
+    /** Whether the format of the files declares types, keys and references, so that there are no choices */
+    declared: boolean;
 }
 
 /** A column whose values are those of a property. */
@@ -1207,6 +1219,7 @@ export interface ProposedTableReference {
     column: string;
     /** The type of the edge */
     edge: string;
+    /** The node type; `Type.property` if the values are not its keys */
     target: string;
     /** The number of rows with a value */
     rows: number;
@@ -1536,7 +1549,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "POSSIBLE_REFERENCE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
 import type { Branch, Schema } from "../base/api";
-import { client, useBranches, useCaller, useGraph, useSchema } from "../base/data";
+import { client, graphPath, useBranches, useCaller, useGraph, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
@@ -263,6 +263,14 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
     );
 }
 
+/** The browser streams the archive to a file. */
+function download(graph: string, at: string, format: string): void {
+    const link = document.createElement("a");
+    link.href = `${graphPath(graph)}/export?${new URLSearchParams({ at, format })}`;
+    link.download = `${graph.replaceAll("/", "-")}-${format}.zip`;
+    link.click();
+}
+
 export default function DataView({ place }: { place: DataPlace }) {
     const { graph, at = "main" } = place;
     const schema = useSchema(graph, at);
@@ -305,6 +313,19 @@ export default function DataView({ place }: { place: DataPlace }) {
                         {type.name}
                     </PickerButton>
                 )}
+                <PickerButton
+                    label="Export the graph"
+                    placeholder="Find a format"
+                    empty="No format has this name."
+                    choices={["Parquet", "CSV"].map((format) => ({
+                        id: format,
+                        text: format,
+                        hint: "all types, as ZIP",
+                        run: () => download(graph, at, format.toLowerCase()),
+                    }))}
+                >
+                    Export
+                </PickerButton>
             </Bar>
             <h1 className="hidden">
                 Data of {graph}

@@ -5,7 +5,7 @@ import { useCaller } from "../base/data";
 import { Button } from "../base/parts";
 import { go } from "../base/place";
 
-const FORMATS = ".csv,.tsv,.jsonl,.ndjson,.json,.parquet,.pq,.gz";
+const FORMATS = ".csv,.tsv,.jsonl,.ndjson,.json,.parquet,.pq,.graphml,.txt,.dat,.gz";
 
 let chosen: File[] = [];
 

@@ -39,6 +39,28 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `${plural(rows, "row")} without a finite number in ${column}, ${some}`,
                 "These values become null.",
             ];
+        case "POSSIBLE_REFERENCE":
+            return [
+                `${column} may refer to ${examples.join(" or ")}`,
+                "It stays a property, unless you choose a reference below.",
+            ];
+        case "UNCLEAR_DATE":
+            return [
+                `${column} has dates that can begin with the day or the month`,
+                "It stays text, unless a reading option decides.",
+            ];
+        case "NO_HEADER":
+            return ["the first line looks like the others", "It is read as a row, unless a reading option decides."];
+        case "UNCLEAR_HEADER":
+            return ["the first line can be a row", "It is read as the header, unless a reading option decides."];
+        case "BAD_ROW":
+            return [`${plural(rows, "row")} cannot be read, ${some}`, "They are left out."];
+        case "SEVERAL_LABELS":
+            return [`${plural(rows, "node")} with several labels`, "The first is the type, and a property has all."];
+        case "UNDIRECTED":
+            return [`${plural(rows, "edge")} without a direction`, "Each is stored once, from source to target."];
+        case "MARKUP":
+            return [`${plural(rows, "element")} with nested XML, ${some}`, "That XML is left out."];
         case "UNCLEAR_NUMBER":
             return [
                 `${column} has values ${some}, whose separator can mean thousands or decimals`,

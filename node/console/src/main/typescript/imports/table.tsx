@@ -50,6 +50,7 @@ function Name({
 
 function Column({
     table,
+    targets,
     column,
     known,
     choice,
@@ -58,6 +59,8 @@ function Column({
 }: {
     table: ProposedTable;
     column: string;
+    /** What a column can refer to: node types, and their columns. */
+    targets: string[];
     /** The type of the rows, if a graph has it. Its types and keys stay. */
     known: NodeType | undefined;
     choice: ColumnChoice;
@@ -68,74 +71,97 @@ function Column({
     const reference = table.references.find((each) => each.column === column);
     const isFixed = known?.properties.some((each) => each.name === property?.property) ?? false;
     const isKey = property !== undefined && table.key.includes(property.property);
+    const target = choice.refersTo ?? reference?.target ?? "";
     const isLeftOut = choice.leftOut ?? false;
     return (
         <th scope="col" className={isLeftOut ? "left-out" : ""}>
-            <label className="column">
-                <input
-                    type="checkbox"
-                    checked={!isLeftOut}
-                    aria-label={`Load the column ${column}`}
-                    onChange={() => choose({ ...choice, leftOut: !isLeftOut })}
-                />
-                {column}
-            </label>
-            {isLeftOut && <p className="faint">left out</p>}
-            {!isLeftOut && !property && !reference && <p className="faint">no values</p>}
-            {!isLeftOut && reference && (
-                <p className="reference" title={`${count(reference.matches)} of ${count(reference.rows)} values match`}>
-                    {table.ends.length === 0 ? (
-                        <Name
-                            of="type"
-                            label={`Relationship of ${column}`}
-                            value={reference.edge}
-                            onChange={(edge) => choose({ ...choice, edge })}
-                        />
-                    ) : (
-                        <span className="muted">{reference === table.references[0] ? "from" : "to"}</span>
-                    )}{" "}
-                    <ArrowRight aria-label="to" /> <b>{reference.target}</b>
-                </p>
-            )}
-            {!isLeftOut && property && (
-                <p>
-                    <Name
-                        of="property"
-                        label={`Property of ${column}`}
-                        value={property.property}
-                        onChange={(name) => choose({ ...choice, name })}
+            <fieldset disabled={table.declared}>
+                <label className="column">
+                    <input
+                        type="checkbox"
+                        checked={!isLeftOut}
+                        aria-label={`Load the column ${column}`}
+                        onChange={() => choose({ ...choice, leftOut: !isLeftOut })}
                     />
-                    <span className="row">
+                    {column}
+                </label>
+                {isLeftOut && <p className="faint">left out</p>}
+                {!isLeftOut && !property && !reference && <p className="faint">no values</p>}
+                {!isLeftOut && reference && (
+                    <p
+                        className="reference"
+                        title={`${count(reference.matches)} of ${count(reference.rows)} values match`}
+                    >
+                        {table.ends.length === 0 ? (
+                            <Name
+                                of="type"
+                                label={`Relationship of ${column}`}
+                                value={reference.edge}
+                                onChange={(edge) => choose({ ...choice, edge })}
+                            />
+                        ) : (
+                            <span className="muted">{reference === table.references[0] ? "from" : "to"}</span>
+                        )}{" "}
+                        <ArrowRight aria-label="to" /> <b>{reference.target}</b>
+                    </p>
+                )}
+                {!isLeftOut && property && (
+                    <p>
+                        <Name
+                            of="property"
+                            label={`Property of ${column}`}
+                            value={property.property}
+                            onChange={(name) => choose({ ...choice, name })}
+                        />
+                        <span className="row">
+                            <select
+                                aria-label={`Type of ${column}`}
+                                disabled={isFixed}
+                                value={property.type}
+                                onChange={(event) => choose({ ...choice, type: event.target.value })}
+                            >
+                                {[...new Set([...TYPES, property.type])].map((type) => (
+                                    <option key={type}>{type}</option>
+                                ))}
+                            </select>
+                            <button
+                                type="button"
+                                className="icon key"
+                                aria-pressed={isKey}
+                                disabled={known !== undefined}
+                                aria-label={`${column} is the key`}
+                                title={isKey ? "Identifies a row" : "Use as the key"}
+                                onClick={chooseKey}
+                            >
+                                <KeyRound />
+                            </button>
+                        </span>
+                    </p>
+                )}
+                {!isLeftOut && !table.declared && !(known && (reference || table.ends.length > 0)) && (
+                    <p>
                         <select
-                            aria-label={`Type of ${column}`}
-                            disabled={isFixed}
-                            value={property.type}
-                            onChange={(event) => choose({ ...choice, type: event.target.value })}
+                            className="refers"
+                            aria-label={`Reference of ${column}`}
+                            value={target}
+                            onChange={(event) => choose({ ...choice, refersTo: event.target.value })}
                         >
-                            {[...new Set([...TYPES, property.type])].map((type) => (
-                                <option key={type}>{type}</option>
+                            {[...new Set(["", target, ...targets])].map((each) => (
+                                <option key={each} value={each}>
+                                    {each ? `refers to ${each}` : "no reference"}
+                                </option>
                             ))}
                         </select>
-                        <button
-                            type="button"
-                            className="icon key"
-                            aria-pressed={isKey}
-                            disabled={known !== undefined}
-                            aria-label={`${column} is the key`}
-                            title={isKey ? "Identifies a row" : "Use as the key"}
-                            onClick={chooseKey}
-                        >
-                            <KeyRound />
-                        </button>
-                    </span>
-                </p>
-            )}
+                    </p>
+                )}
+            </fieldset>
         </th>
     );
 }
 
 export function TableCard({
     table,
+    targets,
     hue,
     known,
     rows,
@@ -143,6 +169,7 @@ export function TableCard({
     choose,
 }: {
     table: ProposedTable;
+    targets: string[];
     hue: string;
     known: NodeType | undefined;
     rows: Record<string, unknown>[];
@@ -156,14 +183,18 @@ export function TableCard({
         <section className="card import-table" aria-label={table.type}>
             <header>
                 <TypeName hue={isEdge ? "hue-0" : hue}>
-                    <Name
-                        of="type"
-                        label="Type of the rows"
-                        value={table.type}
-                        onChange={(type) => choose({ ...choice, type })}
-                    />
+                    {table.declared ? (
+                        table.type
+                    ) : (
+                        <Name
+                            of="type"
+                            label="Type of the rows"
+                            value={table.type}
+                            onChange={(type) => choose({ ...choice, type })}
+                        />
+                    )}
                 </TypeName>
-                {(isEdge || choice.node) && !known && (
+                {(isEdge || choice.node) && !known && !table.declared && (
                     <Segments
                         label="Rows are"
                         value={isEdge ? "edge" : "node"}
@@ -189,6 +220,7 @@ export function TableCard({
                                     key={column}
                                     table={table}
                                     column={column}
+                                    targets={targets}
                                     known={known}
                                     choice={choice.columns?.[column] ?? {}}
                                     choose={(next) =>

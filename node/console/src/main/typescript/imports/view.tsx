@@ -10,6 +10,7 @@ import { hue } from "../base/values";
 import { Page } from "../frame";
 import { openQueries } from "../query/tabs";
 import { ask } from "../query/run";
+import { Dialects, withDialect } from "./dialects";
 import { ImportButton, chosenFiles, forgetFiles } from "./files";
 import { Problems } from "./problems";
 import { type Choices, ImportRun, type Progress } from "./run";
@@ -20,7 +21,7 @@ const QUERIES = 3;
 
 const nameOf = (file: File | undefined): string =>
     (file?.name ?? "")
-        .replace(/\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\.gz)?$/i, "")
+        .replace(/\.(csv|tsv|jsonl|ndjson|json|parquet|pq|graphml)(\.gz)?$/i, "")
         .toLowerCase()
         .replace(/[^a-z0-9]+/g, "-")
         .replace(/^-|-$/g, "") || "graph";
@@ -55,7 +56,7 @@ function Running({ progress, cancel }: { progress: Progress; cancel: () => void 
 function NoFiles({ onFiles }: { onFiles: (files: Iterable<File>) => void }) {
     return (
         <section className="card drop-area">
-            <p>Drop CSV, JSONL or Parquet files here. You see what they become before anything is written.</p>
+            <p>Drop CSV, JSON, Parquet or GraphML files here. You see what they become before anything is written.</p>
             <ImportButton primary onFiles={onFiles}>
                 Choose files
             </ImportButton>
@@ -125,6 +126,17 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const isTaken = graph === undefined && graphs.some((each) => each.name === name);
     const rows = proposal?.tables.reduce((sum, each) => sum + each.rows, 0) ?? 0;
 
+    const nodes = proposal?.tables.filter((each) => each.ends.length === 0 && each.key.length === 1) ?? [];
+    const targets = [
+        ...nodes.map((each) => each.type),
+        ...(known?.nodes.map((each) => each.name) ?? []),
+        ...nodes.flatMap(({ type, key, columns }) =>
+            columns
+                .filter((each) => each.type === "String" && !key.includes(each.property))
+                .map((each) => `${type}.${each.name}`),
+        ),
+    ];
+
     const load = async () => {
         setLoading(true);
         const target = graph === undefined ? { graph: name, create: true } : { graph, create: false };
@@ -163,6 +175,14 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         <>
             {progress && <Running progress={progress} cancel={() => void cancel()} />}
             {error && <Failure error={error} retry={() => setChoices({ ...choices })} />}
+            {!loading && (
+                <Dialects
+                    files={files}
+                    choices={choices.files}
+                    open={error !== null}
+                    choose={(file, choice) => setChoices({ ...choices, files: { ...choices.files, [file]: choice } })}
+                />
+            )}
             {!proposal && progress && <Placeholder lines={6} />}
             {proposal && (
                 <fieldset className="import" disabled={loading}>
@@ -177,6 +197,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                         <TableCard
                             key={table.files.join()}
                             table={table}
+                            targets={targets}
                             hue={typeOf(table.type) ? hue(known, table.type) : `hue-${(index % HUES) + 1}`}
                             known={typeOf(table.type)}
                             rows={proposal.samples[table.files[0]!] ?? []}
@@ -186,7 +207,9 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                                     ...choices,
                                     files: {
                                         ...choices.files,
-                                        ...Object.fromEntries(table.files.map((file) => [file, choice])),
+                                        ...Object.fromEntries(
+                                            table.files.map((file) => [file, withDialect(choice, choices.files[file])]),
+                                        ),
                                     },
                                 })
                             }

@@ -4,8 +4,10 @@ import dev.hedgerow.files.text.CsvFields;
 import dev.hedgerow.files.text.CsvSource;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,25 @@ public final class Csv {
     /** Reads a stream, which the source closes; places name the mapping's file. */
     public static RowSource of(CsvLayout mapping, InputStream stream, OptionalLong bytesTotal) {
         return new CsvSource(mapping, new Input(stream, mapping.file().toString(), bytesTotal));
+    }
+
+    /**
+     * Like {@link #of(CsvLayout, InputStream, OptionalLong)} in any encoding.
+     *
+     * @param columns present if the file has no header; an empty list means {@code column_1} and so
+     *     on
+     */
+    public static RowSource of(
+            CsvLayout mapping,
+            InputStream stream,
+            OptionalLong bytesTotal,
+            Charset encoding,
+            Optional<List<String>> columns) {
+        return new CsvSource(
+                mapping,
+                new Input(stream, mapping.file().toString(), bytesTotal),
+                encoding,
+                columns);
     }
 
     /**

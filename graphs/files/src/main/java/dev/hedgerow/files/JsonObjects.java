@@ -1,6 +1,7 @@
 package dev.hedgerow.files;
 
 import dev.hedgerow.files.text.Input;
+import dev.hedgerow.files.text.JsonArraySource;
 import dev.hedgerow.files.text.JsonLinesSource;
 import dev.hedgerow.kernel.Violation;
 import java.io.InputStream;
@@ -34,6 +35,11 @@ public final class JsonObjects {
         return new JsonLinesSource(new Input(stream, name, bytesTotal), JsonObjects::row);
     }
 
+    /** Reads a stream with one JSON array of such objects. */
+    public static RowSource ofArray(InputStream stream, String name, OptionalLong bytesTotal) {
+        return new JsonArraySource(new Input(stream, name, bytesTotal));
+    }
+
     private static Row row(SourceLocation place, String line) {
         if (JsonTree.parse(line).map(JsonTree::root).orElse(null) instanceof Map<?, ?> members) {
             var values = LinkedHashMap.<String, @Nullable Object>newLinkedHashMap(members.size());
@@ -45,13 +51,11 @@ public final class JsonObjects {
                 new Violation(
                         place.toString(),
                         "the line is not a JSON object",
-                        line.startsWith("[")
-                                ? "write each element of the list on a line, for example with jq -c '.[]'"
-                                : "write one object on each line, as in {\"id\": 1}"));
+                        "write one object on each line, as in {\"id\": 1}"));
     }
 
     /** A row of a table, whose type only its reader knows. */
-    static Row.NodeRow node(SourceLocation place, Map<String, @Nullable Object> values) {
+    public static Row.NodeRow node(SourceLocation place, Map<String, @Nullable Object> values) {
         return new Row.NodeRow(
                 place, RowOperation.DEFAULT, TYPE, Optional.empty(), Optional.empty(), values);
     }

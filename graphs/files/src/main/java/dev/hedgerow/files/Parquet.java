@@ -28,7 +28,7 @@ public final class Parquet {
     }
 
     /**
-     * The columns of strings, decimals and unsigned 64 bit integers, with their types in the schema
+     * The columns whose values alone would suggest another type, with their types in the schema
      * language.
      */
     public static Map<String, String> declaredTypes(Path file, ResourceAccount memory) {

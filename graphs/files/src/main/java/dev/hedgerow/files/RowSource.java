@@ -1,5 +1,8 @@
 package dev.hedgerow.files;
 
+import dev.hedgerow.files.text.Input;
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,6 +15,11 @@ public interface RowSource extends AutoCloseable {
     /** A source of rows in memory, which has no size in bytes. */
     static RowSource of(String name, List<Row> rows) {
         return new RowList(name, rows.iterator());
+    }
+
+    /** Opens a file for a source; INPUT_OUTPUT says why it cannot be read. */
+    static InputStream bytes(Path file) {
+        return Input.open(file);
     }
 
     /** The name of the input, as it appears in places. */
@@ -30,6 +38,13 @@ public interface RowSource extends AutoCloseable {
 
     /** The size of the input in bytes, if it is known. */
     OptionalLong bytesTotal();
+
+    /**
+     * Whether the last bad row has ended the reading, so that an unknown number of rows is missing.
+     */
+    default boolean isBroken() {
+        return false;
+    }
 
     /** Closes the input. */
     @Override

@@ -1,11 +1,16 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.imports.column.NumberDoubt;
+import dev.hedgerow.imports.column.ShapeProfile;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,15 @@ final class CellValue {
         ValueType type = property.type();
         if (type == ValueType.Scalar.STRING || type instanceof ValueType.Enumeration) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
+        }
+        if (type instanceof ValueType.ListOf
+                && ShapeProfile.elements(cell) instanceof List<?> elements) {
+            return NonFinite.asNull(elements);
+        }
+        if (type == ValueType.Scalar.JSON
+                && column.isDeclaredJson()
+                && cell instanceof String text) {
+            return JsonTree.parse(text).orElse(new JsonTree(text)).root();
         }
         if (hasOtherCurrency(property, column) || staysString(type, column, cell)) {
             return cell;
@@ -58,7 +72,11 @@ final class CellValue {
         if (format == ValueFormat.REAL && type instanceof ValueType.Decimal) {
             return ColumnProfile.value(ValueFormat.EXACT, cell);
         }
-        return ColumnProfile.value(format == ValueFormat.TEXT ? format(type) : format, cell);
+        return ColumnProfile.value(
+                format == ValueFormat.TEXT || (type.isNumber() && column.shapes().areLists())
+                        ? format(type)
+                        : format,
+                cell);
     }
 
     /**
@@ -82,6 +100,10 @@ final class CellValue {
         Object value = of(property, column, cell);
         if (property.type() == ValueType.Scalar.I64) {
             return value instanceof Long ? value : null;
+        }
+        if (property.type() == ValueType.Scalar.UUID) {
+            String text = String.valueOf(value).strip().toLowerCase(Locale.ROOT);
+            return ShapeProfile.isUuid(text) ? text : null;
         }
         return value instanceof String text ? (text.isBlank() ? null : text.strip()) : value;
     }
@@ -107,5 +129,14 @@ final class CellValue {
             case ValueType.ListOf _ -> ValueFormat.TEXT_LIST;
             case ValueType _ -> ValueFormat.JSON;
         };
+    }
+
+    /** The values of a cell that name nodes: the elements of a list, or the cell itself. */
+    static List<?> references(ColumnProfile column, @Nullable Object cell) {
+        List<?> elements =
+                cell instanceof List<?> || column.shapes().areLists() || "{}".equals(cell)
+                        ? ShapeProfile.elements(cell)
+                        : null;
+        return elements != null ? elements : cell == null ? List.of() : List.of(cell);
     }
 }

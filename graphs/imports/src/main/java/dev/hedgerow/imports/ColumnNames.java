@@ -33,7 +33,24 @@ final class ColumnNames {
     private static final String CURRENCY = "in ";
     private static final String ARROW = " → ";
 
+    private static final String BY = " = ";
+
     private ColumnNames() {}
+
+    /**
+     * A column of references in a description: {@code source = title} if it has another property
+     * than the key.
+     */
+    static String reference(String column, Optional<String> by) {
+        return column + by.map(BY::concat).orElse("");
+    }
+
+    /** The column of such a text, and then the property if it has one. */
+    static List<String> partsOf(String reference, TableProfile table) {
+        return table.column(reference).isPresent()
+                ? List.of(reference)
+                : List.of(reference.split(BY, 2));
+    }
 
     /** Column to property, each property once. */
     static Map<String, String> properties(TableProfile table) {

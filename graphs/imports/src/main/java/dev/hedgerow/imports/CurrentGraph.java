@@ -6,7 +6,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.Hash;
-import dev.hedgerow.imports.column.LongMap;
+import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
@@ -14,11 +14,12 @@ import dev.hedgerow.schema.Schema;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,11 @@ final class CurrentGraph {
     private final Schema schema;
     private final Path export;
 
-    /** Edge type to the owner of an edge and the ends that it has in the files. */
-    private final Map<String, LongMap> ends = new HashMap<>();
+    /**
+     * By edge type: the owners of edges in the files, alone and with the ends of each of their
+     * edges.
+     */
+    private final Map<String, LongSet> ends = new HashMap<>();
 
     /**
      * @param export the rows of the graph as JSONL
@@ -41,7 +45,7 @@ final class CurrentGraph {
         this.export = export;
     }
 
-    private void read(Consumer<Row> consumer) {
+    void read(Consumer<Row> consumer) {
         try (RowSource source = JsonLines.open(export)) {
             for (var row = source.next(); row.isPresent(); row = source.next()) {
                 consumer.accept(row.get());
@@ -94,24 +98,50 @@ final class CurrentGraph {
      * @param nodes the keys of both ends; empty if the row has no reference any more
      */
     void expect(EdgeType type, List<?> owner, List<?> nodes) {
-        LongMap known = ends.computeIfAbsent(type.name(), _ -> new LongMap());
-        known.put(Hash.of(owner), nodes.isEmpty() ? 0 : Hash.of(nodes));
+        LongSet known = ends.computeIfAbsent(type.name(), _ -> new LongSet());
+        known.add(Hash.of(owner));
+        known.add(hash(owner, nodes));
+    }
+
+    private static long hash(List<?> owner, List<?> nodes) {
+        return Hash.of(List.of(Hash.of(owner), Hash.of(nodes)));
     }
 
     /** Writes the deletion of each edge whose owner has other ends now. */
     void deleteChanged(Consumer<Row> output) {
+        ends.keySet().removeAll(withSharedKeys());
         read(row -> {
             if (row instanceof Row.EdgeRow edge && ends.containsKey(edge.type())) {
                 EdgeType type = schema.edge(edge.type()).orElseThrow();
                 List<Object> nodes = new ArrayList<>(edge.from());
                 nodes.addAll(edge.to());
                 List<?> owner = type.key().isEmpty() ? edge.from() : key(type.key(), edge.values());
-                OptionalLong now = ends.get(edge.type()).get(Hash.of(owner));
-                if (now.isPresent() && now.getAsLong() != Hash.of(nodes)) {
+                LongSet now = ends.get(edge.type());
+                if (now.contains(Hash.of(owner)) && !now.contains(hash(owner, nodes))) {
                     output.accept(deletion(edge, type));
                 }
             }
         });
+    }
+
+    /**
+     * The edge types whose key only tells parallel edges apart, as a date does. It says nothing
+     * about edges with other ends.
+     */
+    private Set<String> withSharedKeys() {
+        var seen = new LongSet();
+        var shared = new HashSet<String>();
+        read(row -> {
+            if (row instanceof Row.EdgeRow edge && ends.containsKey(edge.type())) {
+                List<Property> key = schema.edge(edge.type()).orElseThrow().key();
+                if (!key.isEmpty()
+                        && !seen.add(hash(List.of(edge.type()), key(key, edge.values())))) {
+                    shared.add(edge.type());
+                }
+            }
+        });
+        seen.discard();
+        return shared;
     }
 
     private static Row deletion(Row.EdgeRow edge, EdgeType type) {

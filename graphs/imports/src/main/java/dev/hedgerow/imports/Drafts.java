@@ -1,5 +1,8 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.ReferenceNames;
+import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the tables in files, and then their keys and references. */
 final class Drafts {
@@ -19,8 +23,15 @@ final class Drafts {
     static List<TableProfile> tables(List<InputFile> files) {
         Map<Set<String>, Map<String, List<InputFile>>> groups = new LinkedHashMap<>();
         for (InputFile file : files) {
-            groups.computeIfAbsent(file.columns(), _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(file.typeName(), _ -> new ArrayList<>())
+            boolean isDeclared = file.choice().isDeclared();
+            groups.computeIfAbsent(
+                            isDeclared ? Set.of(file.choice().qualifiedName()) : file.columns(),
+                            _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(
+                            isDeclared
+                                    ? WordNames.type(file.choice().qualifiedName())
+                                    : file.typeName(),
+                            _ -> new ArrayList<>())
                     .add(file);
         }
         List<TableProfile> tables = new ArrayList<>();
@@ -44,13 +55,41 @@ final class Drafts {
      * Finds the keys and references of the tables.
      *
      * @param known tables whose types exist, to which the others can refer
+     * @param taken the names of all types that exist
      */
-    static List<TableDraft> of(List<TableProfile> tables, List<TableDraft> known) {
+    static List<TableDraft> of(
+            List<TableProfile> tables,
+            List<TableDraft> known,
+            Set<String> taken,
+            RowProblems problems) {
+        shorten(tables, taken);
         List<TableDraft> drafts =
                 tables.stream().filter(table -> table.rows() > 0).map(TableDraft::new).toList();
-        new ReferenceSearch(drafts, known).run();
+        new ReferenceSearch(drafts, known, problems).run();
         drafts.forEach(Drafts::findKey);
         return drafts;
+    }
+
+    /** With a column order_id, order_items and order_payments keep their first word. */
+    private static void shorten(List<TableProfile> all, Set<String> taken) {
+        List<TableProfile> tables =
+                all.stream().filter(table -> !table.choice().isDeclared()).toList();
+        Set<String> meaningful =
+                tables.stream()
+                        .flatMap(table -> table.columns().stream())
+                        .map(ColumnProfile::name)
+                        .filter(ReferenceNames::isForeignKey)
+                        .map(name -> WordNames.singular(WordNames.words(name).getFirst()))
+                        .collect(Collectors.toSet());
+        var used = new HashSet<>(taken);
+        all.forEach(table -> table.choice().type().ifPresent(used::add));
+        List<String> names =
+                WordNames.shortened(tables.stream().map(TableProfile::type).toList(), meaningful);
+        for (int i = 0; i < names.size(); i++) {
+            if (used.stream().noneMatch(names.get(i)::equalsIgnoreCase)) {
+                tables.get(i).setShortType(names.get(i));
+            }
+        }
     }
 
     private static void findKey(TableDraft draft) {
@@ -79,6 +118,6 @@ final class Drafts {
                         .filter(r -> draft.key.contains(r.column().name()))
                         .anyMatch(r ->
                                 !ReferenceNames.names(
-                                        draft.profile.type(), r.target().profile.type()));
+                                        draft.profile.type(), r.target().profile.shortType()));
     }
 }

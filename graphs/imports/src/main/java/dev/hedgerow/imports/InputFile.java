@@ -1,20 +1,20 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
-import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.WordNames;
+import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,18 +22,19 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file whose rows have named columns: CSV, Parquet, or JSONL with an object on each line.
+ * A file whose rows have named columns: CSV, Parquet, JSON objects in lines or in an array, or
+ * GraphML.
  *
  * @param targets property to column, for columns that become a property of another name
  * @param leftOut the columns to leave out
@@ -50,6 +51,7 @@ public record InputFile(
         Set<String> nulls,
         Optional<Character> decimalMark,
         TableChoice choice,
+        Dialect dialect,
         Progress progress) {
     /** The most rows of all files together. */
     public static final long ROWS_MAX = 5_000_000;
@@ -67,14 +69,91 @@ public record InputFile(
 
     private static final int CHARACTERS_PER_REPORT = 8 << 20;
     private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
-    private static final int PROBLEMS_MAX = 1000;
+
     private static final int ROWS_PER_REPORT = 1000;
     private static final String TYPE = "Row";
-    private static final Pattern PARQUET = Pattern.compile("(?i).*\\.(parquet|pq)(\\.gz)?");
-    private static final Pattern JSON = Pattern.compile("(?i).*\\.(jsonl|ndjson|json)(\\.gz)?");
 
-    /** MySQL and PostgreSQL write it for null, and no text has it. */
-    private static final String DATABASE_NULL = "\\N";
+    /**
+     * How a file is written. Encoding, header and columns are only for CSV.
+     *
+     * @param encoding UTF-8 if empty
+     * @param header whether the first line names the columns; empty to find that out
+     * @param columns the names for a file without a header; numbered if empty
+     * @param dayFirst whether 01/02/2026 is in February; empty if other values must show it
+     * @param skipBadRows whether rows that cannot be read are left out and reported
+     */
+    public record Dialect(
+            Optional<Charset> encoding,
+            Optional<Boolean> header,
+            List<String> columns,
+            Optional<Boolean> dayFirst,
+            boolean skipBadRows) {
+        public static final Dialect DEFAULT =
+                new Dialect(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), false);
+
+        public Dialect {
+            columns = List.copyOf(columns);
+            header = columns.isEmpty() ? header : Optional.of(false);
+        }
+
+        /**
+         * @throws HedgerowException INVALID_REQUEST for an unknown name
+         */
+        public static Charset charset(String name) {
+            try {
+                return Charset.forName(name);
+            } catch (IllegalArgumentException e) {
+                throw HedgerowException.causedBy(
+                        e,
+                        Failure.INVALID_REQUEST,
+                        "'%.40s' is not an encoding: expected a name such as windows-1252 or UTF-16"
+                                .formatted(name));
+            }
+        }
+
+        public Dialect withoutHeader() {
+            return new Dialect(encoding, Optional.of(false), columns, dayFirst, skipBadRows);
+        }
+    }
+
+    /**
+     * A table, and perhaps one of its columns.
+     *
+     * @param table the name of its file or type, also in the plural
+     */
+    public record TableColumn(String table, Optional<String> column) {
+        /** As the target of a reference: the column refers to nothing. */
+        public static final TableColumn NONE = new TableColumn("", Optional.empty());
+
+        /** Parses {@code orders}, {@code orders.csv} or {@code orders.title}. */
+        public static TableColumn parse(String text) {
+            int dot = text.lastIndexOf('.');
+            return dot < 0 || WordNames.isFile(text)
+                    ? new TableColumn(text, Optional.empty())
+                    : new TableColumn(text.substring(0, dot), Optional.of(text.substring(dot + 1)));
+        }
+
+        /**
+         * The candidates with this name, or else those whose name contains it, as raw_orders does
+         * orders.
+         *
+         * @param names of a candidate's type and files
+         */
+        public <T> List<T> among(List<T> candidates, Function<T, List<String>> names) {
+            String type = WordNames.type(table);
+            return Stream.<Predicate<String>>of(
+                            table::equals,
+                            name -> WordNames.type(name).equalsIgnoreCase(type),
+                            name -> ReferenceNames.names(WordNames.type(name), type))
+                    .map(test ->
+                            candidates.stream()
+                                    .filter(each -> names.apply(each).stream().anyMatch(test))
+                                    .toList())
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+        }
+    }
 
     /**
      * Decisions about the table of a file. They take the place of what the proposal would find.
@@ -84,13 +163,18 @@ public record InputFile(
      * @param key columns; empty to search a key
      * @param types column to type in the schema language
      * @param edges column with references to the name of the edge type
+     * @param references column to what its values name: the keys of a table, or another unique
+     *     column
+     * @param isDeclared whether the rows come from a format for graphs, so that nothing is guessed
      */
     public record TableChoice(
             Optional<String> type,
             boolean isNode,
             List<String> key,
             Map<String, String> types,
-            Map<String, String> edges) {
+            Map<String, String> edges,
+            Map<String, TableColumn> references,
+            boolean isDeclared) {
         /** No decision. */
         public static final TableChoice NONE =
                 new TableChoice(Optional.empty(), false, List.of(), Map.of(), Map.of());
@@ -99,6 +183,32 @@ public record InputFile(
             key = List.copyOf(key);
             types = Map.copyOf(types);
             edges = Map.copyOf(edges);
+            references = Map.copyOf(references);
+        }
+
+        /** Without a decision about references. */
+        public TableChoice(
+                Optional<String> type,
+                boolean isNode,
+                List<String> key,
+                Map<String, String> types,
+                Map<String, String> edges) {
+            this(type, isNode, key, types, edges, Map.of(), false);
+        }
+
+        public TableChoice withReferences(Map<String, TableColumn> chosen) {
+            return new TableChoice(type, isNode, key, types, edges, chosen, isDeclared);
+        }
+
+        /** The name of a declared type, for an edge with its ends. */
+        String qualifiedName() {
+            return isNode
+                    ? type.orElseThrow()
+                    : String.join(
+                            ":",
+                            references.getOrDefault(GraphFiles.FROM, TableColumn.NONE).table(),
+                            type.orElseThrow(),
+                            references.getOrDefault(GraphFiles.TO, TableColumn.NONE).table());
         }
     }
 
@@ -117,6 +227,24 @@ public record InputFile(
         targets = Map.copyOf(targets);
         leftOut = Set.copyOf(leftOut);
         nulls = Set.copyOf(nulls);
+    }
+
+    /** A file in the default dialect. */
+    public InputFile(
+            Path path,
+            Map<String, String> targets,
+            Set<String> leftOut,
+            Set<String> nulls,
+            Optional<Character> decimalMark,
+            TableChoice choice,
+            Progress progress) {
+        this(path, targets, leftOut, nulls, decimalMark, choice, Dialect.DEFAULT, progress);
+    }
+
+    /** The same file with other decisions. */
+    public InputFile with(TableChoice otherChoice, Dialect otherDialect) {
+        return new InputFile(
+                path, targets, leftOut, nulls, decimalMark, otherChoice, otherDialect, progress);
     }
 
     /**
@@ -138,7 +266,8 @@ public record InputFile(
 
     /** The same file, whose numbers have this decimal mark. */
     public InputFile withDecimalMark(char mark) {
-        return new InputFile(path, targets, leftOut, nulls, Optional.of(mark), choice, progress);
+        return new InputFile(
+                path, targets, leftOut, nulls, Optional.of(mark), choice, dialect, progress);
     }
 
     /** The file's name without its folder. */
@@ -162,28 +291,30 @@ public record InputFile(
                     first.add(values.values());
                     characters += characters(values.values());
                 }
+                characters++;
                 row = source.next();
             }
         }
         return first;
     }
 
-    /** The names of the columns in the first row. */
+    /** The names of the columns in the first valid row. */
     Set<String> columns() {
-        try (RowSource source = open()) {
-            return source.next().orElse(null) instanceof Row.NodeRow row
-                    ? row.values().keySet()
-                    : Set.of();
-        }
+        return first(1).stream().findFirst().map(Map::keySet).orElse(Set.of());
     }
 
-    /**
-     * Passes all rows to the consumer.
-     *
-     * @throws HedgerowException {@code ROWS_INVALID} with the problems if the file is damaged
-     */
+    /** Passes the valid rows to the consumer. {@link Inputs} reports the others. */
     void read(Consumer<Row.NodeRow> consumer) {
-        List<Violation> problems = new ArrayList<>();
+        scan((row, _) -> {
+            if (row instanceof Row.NodeRow values) {
+                consumer.accept(values);
+            }
+        });
+    }
+
+    /** Passes every row, and whether it has {@linkplain RowSource#isBroken ended the reading}. */
+    void scan(BiConsumer<Row, Boolean> consumer) {
+        boolean replacesNulls = !nulls.isEmpty() && isTyped();
         try (RowSource source = open()) {
             long rows = 0;
             long characters = 0;
@@ -211,26 +342,19 @@ public record InputFile(
                     reported = characters;
                     progress.read(name(), source.bytesRead(), source.bytesTotal().orElse(0));
                 }
-                switch (row.get()) {
-                    case Row.NodeRow values -> consumer.accept(withNulls(values));
-                    case Row.BadRow bad when problems.size() < PROBLEMS_MAX ->
-                            problems.add(bad.violation());
-                    default -> {}
-                }
+                consumer.accept(
+                        replacesNulls && row.get() instanceof Row.NodeRow values
+                                ? withNulls(values)
+                                : row.get(),
+                        source.isBroken());
             }
             account.release(ROW_COPIES * longest);
-        }
-        if (!problems.isEmpty()) {
-            throw HedgerowException.refused(
-                    Failure.ROWS_INVALID, "%s has invalid rows".formatted(path), problems);
         }
     }
 
     /** The reader of CSV replaces the null words itself, because it knows what is quoted. */
     private Row.NodeRow withNulls(Row.NodeRow row) {
-        if (nulls.isEmpty() || !isTyped()) {
-            return row;
-        }
+
         var values = new LinkedHashMap<String, @Nullable Object>(row.values());
         values.replaceAll(
                 (_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
@@ -268,47 +392,23 @@ public record InputFile(
         }
     }
 
-    /** The types that the file declares for strings and exact numbers, by column. */
+    /** The types that the file declares, by column. */
     Map<String, String> declaredTypes() {
-        return isParquet() ? Parquet.declaredTypes(path, ImportResources.account()) : Map.of();
+        return format() == FileFormat.PARQUET
+                ? Parquet.declaredTypes(path, ImportResources.account())
+                : Map.of();
     }
 
     /** Whether the format tells strings from numbers and nulls, which CSV does not. */
-    boolean isTyped() {
-        return isParquet() || isJson();
+    public boolean isTyped() {
+        return format() != FileFormat.CSV;
     }
 
-    private boolean isJson() {
-        return JSON.matcher(name()).matches();
-    }
-
-    private boolean isParquet() {
-        return PARQUET.matcher(name()).matches();
+    FileFormat format() {
+        return choice.isDeclared() ? FileFormat.JSON_LINES : FileFormat.of(path);
     }
 
     private RowSource open() {
-        boolean json = isJson();
-        Set<String> words = new HashSet<>(nulls);
-        words.addAll(List.of("", DATABASE_NULL));
-        var layout = CsvLayout.node(TYPE + "=file").withFile(path).withNullWords(words);
-        if (isParquet()) {
-            return Parquet.open(path, ImportResources.account());
-        }
-        if (!name().toLowerCase(Locale.ROOT).endsWith(".gz")) {
-            return json ? JsonObjects.open(path) : Csv.open(layout);
-        }
-        InputStream unpacked = unpacked();
-        return json
-                ? JsonObjects.of(unpacked, path.toString(), OptionalLong.empty())
-                : Csv.of(layout, unpacked, OptionalLong.empty());
-    }
-
-    private InputStream unpacked() {
-        try {
-            return new GZIPInputStream(Files.newInputStream(path), 1 << 16);
-        } catch (IOException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "Cannot read %s as a gzip file".formatted(path));
-        }
+        return choice.isDeclared() ? JsonLines.open(path) : format().open(path, nulls, dialect);
     }
 }

@@ -7,6 +7,8 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of all rows: which nodes exist, and which of several rows with one key counts. */
 final class KeyIndex {
@@ -33,6 +36,11 @@ final class KeyIndex {
     private final Map<TableLayout, Map<Long, Long>> repeated = new HashMap<>();
     private final Set<EntityType> grown = new HashSet<>();
     private final RepeatedKeys rule;
+
+    /**
+     * For references by another property than the key: its values, with the keys of their nodes.
+     */
+    private final Map<End, Map<String, Object>> lookups = new HashMap<>();
 
     /**
      * @param rule which of several rows with the same key counts
@@ -106,8 +114,7 @@ final class KeyIndex {
      * What identifies a row in its type: the key of a node, or both ends and the key of an edge.
      * Empty if the row lacks a part of it.
      */
-    static Optional<List<Object>> identity(
-            TableLayout layout, Row.NodeRow row, RowPosition position) {
+    Optional<List<Object>> identity(TableLayout layout, Row.NodeRow row, RowPosition position) {
         List<Object> key = new ArrayList<>();
         if (layout.isEdge()) {
             layout.ends().forEach(end -> end(end, row).ifPresent(key::add));
@@ -126,10 +133,69 @@ final class KeyIndex {
     }
 
     /** The key of the node at an end of a row's edge. */
-    static Optional<Object> end(End end, Row.NodeRow row) {
-        Object cell = row.values().get(end.column().name());
-        return Optional.ofNullable(
-                CellValue.key(end.target().key().getFirst(), end.column(), cell));
+    Optional<Object> end(End end, Row.NodeRow row) {
+        return key(end, row.values().get(end.column().name()));
+    }
+
+    /** The key of the node that a value names. */
+    Optional<Object> key(End end, @Nullable Object cell) {
+        Optional<Object> value =
+                Optional.ofNullable(CellValue.key(end.property(), end.column(), cell));
+        return end.by().isEmpty()
+                ? value
+                : value.map(each -> lookups.getOrDefault(end, Map.of()).get(each.toString()));
+    }
+
+    /** Reads the values by which a reference finds its nodes. The files override the graph. */
+    void addLookup(
+            End end, Property by, List<TableLayout> layouts, Optional<CurrentGraph> current) {
+        Property key = end.target().key().getFirst();
+        var values = new HashMap<Object, String>();
+        BiConsumer<@Nullable Object, @Nullable Object> add =
+                (id, value) -> {
+                    if (id != null && value != null) {
+                        ImportResources.account()
+                                .reserve(
+                                        3L * ENTRY_BYTES
+                                                + 2L
+                                                        * (id.toString().length()
+                                                                + value.toString().length()));
+                        values.put(id, value.toString().strip());
+                    }
+                };
+        current.ifPresent(graph ->
+                graph.read(row -> {
+                    if (row instanceof Row.NodeRow node
+                            && node.type().equals(end.target().name())) {
+                        add.accept(node.values().get(key.name()), node.values().get(by.name()));
+                    }
+                }));
+        for (TableLayout layout : layouts) {
+            ColumnProfile ids = layout.properties().get(key);
+            ColumnProfile column = layout.properties().get(by);
+            if (layout.type().equals(end.target()) && ids != null && column != null) {
+                layout.table()
+                        .read(row ->
+                                add.accept(
+                                        CellValue.key(key, ids, row.values().get(ids.name())),
+                                        CellValue.key(
+                                                by, column, row.values().get(column.name()))));
+            }
+        }
+        var keys = new HashMap<String, Object>();
+        values.forEach((id, value) -> {
+            if (keys.put(value, id) != null) {
+                throw HedgerowException.of(
+                        Failure.ROWS_INVALID,
+                        "The column '%s' refers to %s by %s, but several nodes have '%.100s': make these values unique"
+                                .formatted(
+                                        end.column().name(),
+                                        end.target().name(),
+                                        by.name(),
+                                        value));
+            }
+        });
+        lookups.put(end, keys);
     }
 
     /**

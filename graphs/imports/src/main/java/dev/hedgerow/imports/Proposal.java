@@ -1,15 +1,18 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.RowConversion.ConvertedRows;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,9 +23,15 @@ public final class Proposal {
     private final List<TableLayout> layouts;
     private final List<String> empty;
     private final ConvertedRows converted;
+    private final Path folder;
 
     private Proposal(
-            Schema schema, List<TableLayout> layouts, List<String> empty, ConvertedRows converted) {
+            Schema schema,
+            List<TableLayout> layouts,
+            List<String> empty,
+            ConvertedRows converted,
+            Path folder) {
+        this.folder = folder;
         this.schema = schema;
         this.layouts = layouts;
         this.empty = empty;
@@ -35,9 +44,10 @@ public final class Proposal {
      * @param folder for the converted rows
      */
     public static Proposal of(List<InputFile> files, ImportOptions options, Path folder) {
-        List<TableProfile> tables = Drafts.tables(files);
-        String text = SchemaText.of(Drafts.of(tables, List.of()), Set.of());
-        return mapped(tables, Schemas.parse("proposal", text), options, folder);
+        var problems = new RowProblems();
+        List<TableProfile> tables = Drafts.tables(Inputs.tables(files, folder, problems));
+        String text = SchemaText.of(Drafts.of(tables, List.of(), Set.of(), problems), Set.of());
+        return mapped(tables, Schemas.parse("proposal", text), options, folder, problems);
     }
 
     /**
@@ -46,18 +56,23 @@ public final class Proposal {
      */
     public static Proposal of(
             List<InputFile> files, Schema schema, ImportOptions options, Path folder) {
-        List<TableProfile> tables = Drafts.tables(files);
+        var problems = new RowProblems();
+        List<TableProfile> tables = Drafts.tables(Inputs.tables(files, folder, problems));
         Schema extended =
                 options.current()
                         .map(export ->
-                                new SchemaExtension(schema, tables)
+                                new SchemaExtension(schema, tables, problems)
                                         .extended(new CurrentGraph(schema, export)))
                         .orElse(schema);
-        return mapped(tables, extended, options, folder);
+        return mapped(tables, extended, options, folder, problems);
     }
 
     private static Proposal mapped(
-            List<TableProfile> tables, Schema schema, ImportOptions options, Path folder) {
+            List<TableProfile> tables,
+            Schema schema,
+            ImportOptions options,
+            Path folder,
+            RowProblems problems) {
         boolean guess = options.current().isEmpty();
         List<TableLayout> layouts =
                 tables.stream()
@@ -68,8 +83,9 @@ public final class Proposal {
                         .filter(table -> layouts.stream().noneMatch(m -> m.table() == table))
                         .map(TableProfile::name)
                         .toList();
-        ConvertedRows rows = new RowConversion(schema, layouts, options, folder).run();
-        return new Proposal(withOptional(schema, rows.incomplete()), layouts, unused, rows);
+        layouts.forEach(layout -> layout.checkChoices(schema));
+        ConvertedRows rows = new RowConversion(schema, layouts, options, folder, problems).run();
+        return new Proposal(withOptional(schema, rows.incomplete()), layouts, unused, rows, folder);
     }
 
     private static Schema withOptional(Schema schema, Set<String> incomplete) {
@@ -105,6 +121,19 @@ public final class Proposal {
                 .map(EntityType::name)
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The files of the {@link #tables} as they are read, with their headers found and graphs split
+     * by type.
+     */
+    public List<InputFile> inputs() {
+        return layouts.stream().flatMap(layout -> layout.table().files().stream()).toList();
+    }
+
+    /** A CSV file with the skipped rows, if there are any: file, line, problem and text. */
+    public Optional<Path> rejected() {
+        return Optional.of(Inputs.rejected(folder)).filter(Files::exists);
     }
 
     /** The files without rows, and those for which the schema has no type. */
@@ -194,6 +223,7 @@ public final class Proposal {
                         .toList(),
                 layout.ends().stream().map(end -> converted.matches().get(end)).toList(),
                 nulls,
-                layout.leftOut().stream().map(ColumnProfile::name).toList());
+                layout.leftOut().stream().map(ColumnProfile::name).toList(),
+                layout.table().choice().isDeclared());
     }
 }

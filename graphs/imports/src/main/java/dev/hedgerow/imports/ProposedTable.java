@@ -18,6 +18,8 @@ import java.util.Set;
  * @param references the columns with keys of other nodes
  * @param nulls column to the words that mean null in it
  * @param leftOut the columns that are not loaded
+ * @param declared whether the format of the files declares types, keys and references, so that
+ *     there are no choices
  */
 public record ProposedTable(
         List<String> files,
@@ -29,7 +31,8 @@ public record ProposedTable(
         List<Column> columns,
         List<Reference> references,
         Map<String, Set<String>> nulls,
-        List<String> leftOut) {
+        List<String> leftOut,
+        boolean declared) {
     public ProposedTable {
         files = List.copyOf(files);
         ends = List.copyOf(ends);
@@ -57,6 +60,7 @@ public record ProposedTable(
      * A column whose values name nodes.
      *
      * @param edge the type of the edge
+     * @param target the node type; {@code Type.property} if the values are not its keys
      * @param rows the number of rows with a value
      * @param matches the number of values that have a node in the files or in the graph
      */

@@ -1,14 +1,23 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.InputFile.TableChoice;
+import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.TableDraft.Reference;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the columns whose values are keys of other tables. Names count as much as values, because
@@ -22,11 +31,16 @@ final class ReferenceSearch {
 
     private final List<TableDraft> drafts;
     private final List<TableDraft> targets;
+    private final RowProblems problems;
+
+    /** Guessed references of lists. Edges can neither have them nor be their targets. */
+    private final Map<Reference, TableDraft> lists = new LinkedHashMap<>();
 
     /**
      * @param known tables whose types exist, to which the drafts can refer
      */
-    ReferenceSearch(List<TableDraft> drafts, List<TableDraft> known) {
+    ReferenceSearch(List<TableDraft> drafts, List<TableDraft> known, RowProblems problems) {
+        this.problems = problems;
         this.drafts = drafts;
         this.targets = Stream.concat(drafts.stream(), known.stream()).toList();
     }
@@ -35,12 +49,19 @@ final class ReferenceSearch {
         drafts.forEach(this::search);
         drafts.forEach(draft -> draft.references.removeIf(r -> isMutual(draft, r)));
         drafts.forEach(draft -> draft.references.forEach(r -> r.target().isReferenced = true));
+        lists.entrySet()
+                .removeIf(list -> list.getValue().isEdge() || list.getKey().target().isEdge());
+        lists.forEach((list, draft) -> {
+            draft.references.add(list);
+            list.target().isReferenced = true;
+        });
     }
 
     /** Of two tables with the same keys, the later one refers to the earlier one. */
     private boolean isMutual(TableDraft draft, Reference reference) {
         TableDraft target = reference.target();
         return target != draft
+                && !draft.profile.choice().references().containsKey(reference.column().name())
                 && draft.key.equals(List.of(reference.column().name()))
                 && drafts.indexOf(draft) < drafts.indexOf(target)
                 && target.references.stream()
@@ -50,30 +71,154 @@ final class ReferenceSearch {
     }
 
     private void search(TableDraft draft) {
+        TableChoice choice = draft.profile.choice();
         List<Candidate> candidates = new ArrayList<>();
         for (ColumnProfile column : draft.profile.columns()) {
-            for (TableDraft target : targets) {
-                candidate(draft, column, target).ifPresent(candidates::add);
+            if (!choice.isDeclared() && !choice.references().containsKey(column.name())) {
+                for (TableDraft target : targets) {
+                    candidate(draft, column, target)
+                            .or(() -> foreignKey(draft, column, target))
+                            .ifPresent(candidates::add);
+                    candidates.addAll(uniqueColumns(draft, column, target));
+                }
             }
         }
-        if (candidates.isEmpty()) {
-            return;
+        if (!candidates.isEmpty()) {
+            draft.profile.read(
+                    row -> candidates.forEach(c -> c.addCell(row.values().get(c.column.name()))));
         }
-        draft.profile.read(
-                row -> candidates.forEach(c -> c.add(row.values().get(c.column.name()))));
         for (ColumnProfile column : draft.profile.columns()) {
-            List<Candidate> found =
-                    candidates.stream().filter(c -> c.column == column && c.isReference()).toList();
-            boolean isClear =
-                    found.size() == 1
-                            || found.stream().anyMatch(c -> c.named)
-                            || column.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
-            found.stream()
-                    .filter(_ -> isClear)
-                    .max(Comparator.comparingDouble(Candidate::order))
-                    .map(Candidate::reference)
-                    .ifPresent(draft.references::add);
+            TableColumn chosen = choice.references().get(column.name());
+            if (chosen == null) {
+                decide(
+                        draft,
+                        column,
+                        candidates.stream()
+                                .filter(c -> c.column == column && c.isReference())
+                                .toList());
+            } else if (!chosen.equals(TableColumn.NONE)) {
+                draft.references.add(chosen(draft, column, chosen));
+            }
         }
+    }
+
+    /** Takes the best candidate, or reports them if none is clearly meant. */
+    private void decide(TableDraft draft, ColumnProfile column, List<Candidate> all) {
+        List<Candidate> keys = all.stream().filter(c -> !c.isHint && c.by.isEmpty()).toList();
+        List<Candidate> found =
+                keys.isEmpty() ? all.stream().filter(c -> !c.isHint).toList() : keys;
+        boolean isClear =
+                found.size() == 1
+                        || found.stream().anyMatch(c -> c.named)
+                        || (!keys.isEmpty() && isText(column));
+        if (isClear) {
+            Reference best =
+                    Collections.max(found, Comparator.comparingDouble(Candidate::order))
+                            .reference();
+            if (column.shapes().areLists()) {
+                lists.put(best, draft);
+            } else {
+                draft.references.add(best);
+            }
+        } else if (!all.isEmpty()) {
+            // the values cover most of the smallest table
+            List<String> names =
+                    all.stream()
+                            .sorted(Comparator.comparingLong(c -> c.target.profile.rows()))
+                            .map(c -> c.target.type + c.by.map("."::concat).orElse(""))
+                            .distinct()
+                            .toList();
+            problems.addColumn(
+                    RowProblem.Kind.POSSIBLE_REFERENCE,
+                    draft.profile,
+                    column,
+                    names.getFirst(),
+                    names);
+        }
+    }
+
+    private Reference chosen(TableDraft draft, ColumnProfile column, TableColumn chosen) {
+        List<TableDraft> nodes = targets.stream().filter(ReferenceSearch::canBeTarget).toList();
+        List<TableDraft> found = chosen.among(nodes, TableDraft::names);
+        if (found.stream().map(each -> each.type).distinct().count() != 1) {
+            throw invalid(
+                    draft.profile,
+                    column.name(),
+                    chosen,
+                    "name one of the types with a key of one column: "
+                            + nodes.stream().map(each -> each.type).distinct().toList());
+        }
+        TableDraft target = found.getLast();
+        Optional<String> by = chosen.column().filter(name -> !target.key.contains(name));
+        if (by.isPresent() && by.flatMap(target.profile::column).isEmpty()) {
+            throw invalid(
+                    draft.profile,
+                    column.name(),
+                    chosen,
+                    "no file of %s has the column '%s'".formatted(target.type, by.get()));
+        }
+        return new Reference(column, target, column.values(), column.values(), by);
+    }
+
+    static HedgerowException invalid(
+            TableProfile table, String column, TableColumn target, String reason) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "The column '%s' of %s cannot refer to '%s': %s"
+                        .formatted(column, table.name(), target.table(), reason));
+    }
+
+    private static boolean canBeTarget(TableDraft target) {
+        return target.key.size() == 1;
+    }
+
+    private static boolean isText(ColumnProfile column) {
+        return column.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
+    }
+
+    /** A list such as entity_ids, or a hint for a column such as support_rep_id. */
+    private static Optional<Candidate> foreignKey(
+            TableDraft draft, ColumnProfile column, TableDraft target) {
+        if (!canBeTarget(target)
+                || !ReferenceNames.isForeignKey(column.name())
+                || draft.key.contains(column.name())) {
+            return Optional.empty();
+        }
+        boolean named =
+                column.shapes().areLists()
+                        && ReferenceNames.names(column.name(), target.profile.shortType());
+        return target.profile
+                .column(target.key.getFirst())
+                .flatMap(ColumnProfile::distinct)
+                .map(keys -> new Candidate(column, target, keys, named, !named, Optional.empty()));
+    }
+
+    /** Columns such as source and target can have the titles of rows instead of their keys. */
+    private static List<Candidate> uniqueColumns(
+            TableDraft draft, ColumnProfile column, TableDraft target) {
+        boolean isRole = ReferenceNames.isRole(column.name());
+        if (draft == target
+                || !canBeTarget(target)
+                || !isText(column)
+                || !(isRole || ReferenceNames.names(column.name(), target.profile.shortType()))) {
+            return List.of();
+        }
+        return target.profile.columns().stream()
+                .filter(other ->
+                        isText(other) && other.distinct().isPresent() && other.repeated() == 0)
+                .filter(other ->
+                        !target.key.contains(other.name())
+                                && !ReferenceNames.isRole(other.name())
+                                && !ReferenceNames.isForeignKey(other.name()))
+                .map(other ->
+                        new Candidate(
+                                column,
+                                target,
+                                other.distinct().orElseThrow(),
+                                false,
+                                !isRole,
+                                Optional.of(other.name())))
+                .toList();
     }
 
     private static Optional<Candidate> candidate(
@@ -95,11 +240,11 @@ final class ReferenceSearch {
                 key.name().equalsIgnoreCase(column.name()) && ReferenceNames.isSpecific(key.name());
         if (format == ValueFormat.INTEGER
                 && !sameName
-                && ReferenceNames.isQuantity(column.name(), target.profile.type())) {
+                && ReferenceNames.isQuantity(column.name(), target.profile.shortType())) {
             return Optional.empty();
         }
         boolean named =
-                ReferenceNames.names(column.name(), target.profile.type())
+                ReferenceNames.names(column.name(), target.profile.shortType())
                         || sameName
                         || (draft == target && ReferenceNames.isSelf(column.name()));
         boolean text =
@@ -107,7 +252,14 @@ final class ReferenceSearch {
                         && key.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
         boolean role = draft != target && ReferenceNames.isRole(column.name());
         return named || role || (text && !(own && draft.profile.isNamedAsKey(column)))
-                ? Optional.of(new Candidate(column, target, key.distinct().orElseThrow(), named))
+                ? Optional.of(
+                        new Candidate(
+                                column,
+                                target,
+                                key.distinct().orElseThrow(),
+                                named,
+                                false,
+                                Optional.empty()))
                 : Optional.empty();
     }
 
@@ -117,18 +269,35 @@ final class ReferenceSearch {
         private final TableDraft target;
         private final LongSet keys;
         private final boolean named;
+
+        /** Whether it is only reported. */
+        private final boolean isHint;
+
+        private final Optional<String> by;
         private final LongSet found = new LongSet();
         private long values;
         private long matches;
 
-        Candidate(ColumnProfile column, TableDraft target, LongSet keys, boolean named) {
+        Candidate(
+                ColumnProfile column,
+                TableDraft target,
+                LongSet keys,
+                boolean named,
+                boolean isHint,
+                Optional<String> by) {
+            this.isHint = isHint;
+            this.by = by;
             this.column = column;
             this.target = target;
             this.keys = keys;
             this.named = named;
         }
 
-        void add(@org.jspecify.annotations.Nullable Object value) {
+        void addCell(@Nullable Object cell) {
+            CellValue.references(column, cell).forEach(this::add);
+        }
+
+        private void add(@Nullable Object value) {
             if (value != null) {
                 long hash = ColumnProfile.hash(value);
                 boolean known = keys.contains(hash);
@@ -150,7 +319,7 @@ final class ReferenceSearch {
         }
 
         Reference reference() {
-            return new Reference(column, target, values, matches);
+            return new Reference(column, target, values, matches, by);
         }
 
         double order() {

@@ -41,14 +41,20 @@ final class RowConversion {
     private final ImportOptions options;
     private final KeyIndex index;
     private final Optional<CurrentGraph> current;
-    private final RowProblems problems = new RowProblems();
+    private final RowProblems problems;
     private final RowProblems losses = new RowProblems();
     private final Map<NodeType, LongSet> created = new LinkedHashMap<>();
     private final Map<End, long[]> matches = new LinkedHashMap<>();
     private final RowFiles output;
     private final RowFiles more;
 
-    RowConversion(Schema schema, List<TableLayout> layouts, ImportOptions options, Path folder) {
+    RowConversion(
+            Schema schema,
+            List<TableLayout> layouts,
+            ImportOptions options,
+            Path folder,
+            RowProblems problems) {
+        this.problems = problems;
         this.layouts = layouts;
         this.options = options;
         this.index = new KeyIndex(options.repeated());
@@ -60,6 +66,10 @@ final class RowConversion {
     /** Writes the converted rows. */
     ConvertedRows run() {
         current.ifPresent(graph -> graph.addNodes(index));
+        layouts.stream()
+                .flatMap(layout -> layout.ends().stream())
+                .forEach(end ->
+                        end.by().ifPresent(by -> index.addLookup(end, by, layouts, current)));
         layouts.forEach(index::add);
         try (output;
                 more) {
@@ -109,7 +119,7 @@ final class RowConversion {
                     }
                 };
         layout.properties().forEach(check);
-        layout.ends().forEach(end -> check.accept(end.target().key().getFirst(), end.column()));
+        layout.ends().forEach(end -> check.accept(end.property(), end.column()));
     }
 
     /** Checks the key of a row that is left out, and the ends of its edge. */
@@ -121,10 +131,7 @@ final class RowConversion {
             }
         }
         if (layout.isEdge()) {
-            layout.ends()
-                    .forEach(end ->
-                            findInvalidKey(
-                                    layout, end.target().key().getFirst(), end.column(), row));
+            layout.ends().forEach(end -> findInvalidKey(layout, end.property(), end.column(), row));
         }
     }
 
@@ -146,9 +153,15 @@ final class RowConversion {
     }
 
     /** The hash of all that a row writes: its values and its references. */
-    private static long content(TableLayout layout, Row.NodeRow row, RowPosition position) {
-        List<Optional<Object>> ends =
-                layout.ends().stream().map(end -> KeyIndex.end(end, row)).toList();
+    private long content(TableLayout layout, Row.NodeRow row, RowPosition position) {
+        List<List<Optional<Object>>> ends =
+                layout.ends().stream()
+                        .map(end ->
+                                cells(end, row).stream()
+                                        .map(cell -> index.key(end, cell))
+                                        .filter(Optional::isPresent)
+                                        .toList())
+                        .toList();
         return Hash.ofValue(List.of(values(layout, row, position), ends));
     }
 
@@ -157,7 +170,7 @@ final class RowConversion {
      */
     private void convert(
             TableLayout layout, Row.NodeRow row, RowPosition position, LongMap contents) {
-        Optional<List<Object>> identity = KeyIndex.identity(layout, row, position);
+        Optional<List<Object>> identity = index.identity(layout, row, position);
         if (identity.isEmpty()) {
             RowProblem.Kind kind =
                     layout.isEdge() ? RowProblem.Kind.NO_END : RowProblem.Kind.NO_KEY;
@@ -234,27 +247,31 @@ final class RowConversion {
         String file = file(row);
         output.write(file, node(row.place(), layout.type().name(), values));
         for (End end : layout.ends()) {
-            Optional<Object> target = target(layout, end, row);
-            current.ifPresent(graph ->
-                    graph.expect(
-                            end.edge(), key, target.map(to -> with(key, to)).orElse(List.of())));
-            target.ifPresent(to ->
-                    output.write(
-                            "%s (%s)".formatted(file, end.edge().name()),
-                            edge(row, end.edge(), key, to, Map.of())));
+            var targets = new LinkedHashSet<Object>();
+            cells(end, row).forEach(cell -> target(layout, end, row, cell).ifPresent(targets::add));
+            current.ifPresent(graph -> graph.expect(end.edge(), key, List.of()));
+            for (Object to : targets) {
+                current.ifPresent(graph -> graph.expect(end.edge(), key, with(key, to)));
+                output.write(
+                        "%s (%s)".formatted(file, end.edge().name()),
+                        edge(row, end.edge(), key, to, Map.of()));
+            }
         }
     }
 
+    private static List<?> cells(End end, Row.NodeRow row) {
+        return CellValue.references(end.column(), row.values().get(end.column().name()));
+    }
+
     /** The key of the referenced node, if it exists or is created. */
-    private Optional<Object> target(TableLayout layout, End end, Row.NodeRow row) {
-        Object cell = row.values().get(end.column().name());
-        Optional<Object> key = KeyIndex.end(end, row);
+    private Optional<Object> target(TableLayout layout, End end, Row.NodeRow row, Object cell) {
+        Optional<Object> key = index.key(end, cell);
         boolean known = key.isPresent() && index.hasNode(end.target(), List.of(key.get()));
-        if (cell == null || (!known && ColumnProfile.isNullWord(cell))) {
+        if (!known && ColumnProfile.isNullWord(cell)) {
             return Optional.empty();
         }
         if (key.isEmpty()) {
-            findInvalidKey(layout, end.target().key().getFirst(), end.column(), row);
+            findInvalidKey(layout, end.property(), end.column(), row);
             matches.computeIfAbsent(end, _ -> new long[2])[0]++;
             problems.add(
                     RowProblem.Kind.NO_NODE,
@@ -285,7 +302,7 @@ final class RowConversion {
         if (hasFrom && hasTo) {
             EdgeType type = (EdgeType) layout.type();
             output.write(file(row), edge(row, type, List.of(from), to, values));
-            if (identity.size() > 2) {
+            if (identity.size() > 2 && !layout.table().choice().isDeclared()) {
                 List<Object> key = identity.subList(2, identity.size());
                 current.ifPresent(graph -> graph.expect(type, key, List.of(from, to)));
             }
@@ -332,7 +349,10 @@ final class RowConversion {
                                     new Reference(
                                             end.column().name(),
                                             end.edge().name(),
-                                            end.target().name(),
+                                            end.target().name()
+                                                    + end.by()
+                                                            .map(by -> "." + by.name())
+                                                            .orElse(""),
                                             counts[0],
                                             counts[1]));
                         }));
@@ -364,5 +384,28 @@ final class RowConversion {
                 List.of(to),
                 Optional.empty(),
                 values);
+    }
+
+    /**
+     * Files that {@code load} accepts, made from the input files.
+     *
+     * @param files JSONL files; a row has the same line as in its input file
+     * @param problems the rows that could not be converted as they are
+     * @param losses see {@link Proposal#losses}
+     * @param incomplete the properties that some new rows lack, as {@code Type.property}
+     * @param matches the references, with the numbers of their values
+     */
+    record ConvertedRows(
+            List<Path> files,
+            List<RowProblem> problems,
+            List<RowProblem> losses,
+            Set<String> incomplete,
+            Map<TableLayout.End, ProposedTable.Reference> matches) {
+        ConvertedRows {
+            files = List.copyOf(files);
+            problems = List.copyOf(problems);
+            losses = List.copyOf(losses);
+            incomplete = Set.copyOf(incomplete);
+        }
     }
 }

@@ -37,7 +37,26 @@ public record RowProblem(
         /** The amounts have different currencies, or only some have one. They stay text. */
         MIXED_CURRENCIES,
         /** The cell has NaN or an infinity, which becomes null. */
-        NOT_FINITE
+        NOT_FINITE,
+        /**
+         * The values are among the keys of the types in the examples, but the name does not say
+         * which is meant.
+         */
+        POSSIBLE_REFERENCE,
+        /** The dates can begin with the day or the month. They stay text. */
+        UNCLEAR_DATE,
+        /** The first line looks like the others, and is read as a row. */
+        NO_HEADER,
+        /** The first line can be a row, but is read as the header. */
+        UNCLEAR_HEADER,
+        /** The row cannot be read, and is skipped on request. */
+        BAD_ROW,
+        /** The first label of the node is its type, and a property has all. */
+        SEVERAL_LABELS,
+        /** The edge has no direction, and is stored once, from source to target. */
+        UNDIRECTED,
+        /** The element of GraphML has nested XML, which is left out. */
+        MARKUP
     }
 
     public RowProblem {

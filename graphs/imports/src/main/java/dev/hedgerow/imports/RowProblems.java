@@ -31,10 +31,31 @@ final class RowProblems {
     }
 
     void add(RowProblem.Kind kind, TableLayout layout, String column, String type, Object example) {
-        var subject = new Subject(kind, layout.table().name(), column, type);
+        add(new Subject(kind, layout.table().name(), column, type), example);
+    }
+
+    /** Counts a line of a file. */
+    void add(RowProblem.Kind kind, InputFile file, long line) {
+        add(new Subject(kind, file.name(), "", ""), "line " + line);
+    }
+
+    /** Adds a doubt about a whole column. */
+    void addColumn(
+            RowProblem.Kind kind,
+            TableProfile table,
+            ColumnProfile column,
+            String type,
+            List<String> examples) {
+        var entry = new Entry();
+        entry.rows = column.values();
+        examples.stream().limit(EXAMPLES_MAX).forEach(entry.examples::add);
+        entries.put(new Subject(kind, table.name(), column.name(), type), entry);
+    }
+
+    private void add(Subject subject, Object example) {
         Entry entry = entries.computeIfAbsent(subject, _ -> new Entry());
         entry.rows++;
-        if (kind == RowProblem.Kind.CREATED_NODE) {
+        if (subject.kind() == RowProblem.Kind.CREATED_NODE) {
             entry.created.add(Hash.of(List.of(example)));
         }
         String text = example.toString();
@@ -47,6 +68,9 @@ final class RowProblems {
     void addDoubt(TableLayout layout, Property property, ColumnProfile column) {
         boolean isText = property.type() == ValueType.Scalar.STRING;
         boolean isKey = layout.type().key().contains(property);
+        if (isText && column.hasUnclearDates() && !column.hasStrings()) {
+            addColumn(RowProblem.Kind.UNCLEAR_DATE, layout.table(), column, "String", List.of());
+        }
         column.doubt()
                 .filter(_ -> isText ? !isKey : property.type().isNumber())
                 .ifPresent(doubt -> {
@@ -55,11 +79,7 @@ final class RowProblems {
                                     ? RowProblem.Kind.UNCLEAR_NUMBER
                                     : RowProblem.Kind.MIXED_CURRENCIES;
                     String type = property.type().toString();
-                    var entry = new Entry();
-                    entry.rows = column.values();
-                    column.doubtful().stream().limit(EXAMPLES_MAX).forEach(entry.examples::add);
-                    entries.put(
-                            new Subject(kind, layout.table().name(), column.name(), type), entry);
+                    addColumn(kind, layout.table(), column, type, column.doubtful());
                 });
     }
 

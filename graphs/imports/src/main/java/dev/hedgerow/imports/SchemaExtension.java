@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ValueFormat;
+import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -14,9 +15,11 @@ import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +32,10 @@ final class SchemaExtension {
 
     private final Schema schema;
     private final List<TableProfile> tables;
+    private final RowProblems problems;
 
-    SchemaExtension(Schema schema, List<TableProfile> tables) {
+    SchemaExtension(Schema schema, List<TableProfile> tables, RowProblems problems) {
+        this.problems = problems;
         this.schema = schema;
         this.tables = tables;
     }
@@ -49,7 +54,53 @@ final class SchemaExtension {
         if (!unknown.isEmpty()) {
             text += "\n" + added(unknown, layouts, current);
         }
-        return Schemas.parse(FILE, text);
+        return Schemas.parse(FILE, text + chosenEdges(Schemas.parse(FILE, text), layouts));
+    }
+
+    /**
+     * Edge types for chosen references of node types that exist. The property of such a column
+     * stays.
+     */
+    private static String chosenEdges(Schema extended, List<TableLayout> layouts) {
+        Set<String> taken = new HashSet<>();
+        Stream.concat(extended.nodes().stream(), extended.edges().stream())
+                .forEach(type -> taken.add(type.declaredName().toLowerCase(Locale.ROOT)));
+        var text = new StringBuilder();
+        for (TableLayout layout : layouts) {
+            for (var reference : new TreeMap<>(layout.table().choice().references()).entrySet()) {
+                String column = reference.getKey();
+                InputFile.TableColumn chosen = reference.getValue();
+                if (layout.isEdge()
+                        || chosen.equals(InputFile.TableColumn.NONE)
+                        || layout.endOf(column).isPresent()) {
+                    continue;
+                }
+                List<NodeType> found = TableLayout.targets(extended, chosen);
+                if (found.size() != 1 || found.getFirst().key().size() != 1) {
+                    throw ReferenceSearch.invalid(
+                            layout.table(),
+                            column,
+                            chosen,
+                            "name one node type with a key of one property");
+                }
+                NodeType target = found.getFirst();
+                Optional<String> by =
+                        chosen.column()
+                                .map(name ->
+                                        target.property(name).isPresent()
+                                                ? name
+                                                : WordNames.property(name))
+                                .filter(name -> !name.equals(target.key().getFirst().name()));
+                text.append(
+                        SchemaText.reference(
+                                layout.table(),
+                                layout.type().name(),
+                                target.name(),
+                                ColumnNames.reference(column, by),
+                                taken));
+            }
+        }
+        return text.toString();
     }
 
     private String added(
@@ -69,7 +120,7 @@ final class SchemaExtension {
         Set<String> taken = new HashSet<>();
         Stream.concat(schema.nodes().stream(), schema.edges().stream())
                 .forEach(type -> taken.add(type.declaredName()));
-        return SchemaText.of(Drafts.of(unknown, known), taken);
+        return SchemaText.of(Drafts.of(unknown, known, taken, problems), taken);
     }
 
     private List<Property> changed(
@@ -141,14 +192,19 @@ final class SchemaExtension {
                                                     || (isKey && format != ValueFormat.INTEGER)
                                             ? ValueType.Scalar.STRING
                                             : format == ValueFormat.REAL
+                                                            || (format != ValueFormat.INTEGER
+                                                                    && column.type()
+                                                                            .startsWith("F"))
                                                     ? ValueType.Scalar.F64
                                                     : column.type().startsWith("Decimal")
                                                             ? property("p", column, 0).type()
                                                             : type;
+                            case ValueType.Scalar.UUID ->
+                                    column.shapes().areUuids() ? type : ValueType.Scalar.STRING;
                             case ValueType.Scalar.BOOL ->
                                     format == ValueFormat.TEXT ? ValueType.Scalar.STRING : type;
                             case ValueType.Scalar.DATE ->
-                                    format == ValueFormat.DATE_TIME
+                                    format.type().equals("DateTime")
                                             ? ValueType.Scalar.DATE_TIME
                                             : type;
                             case ValueType.Decimal decimal ->

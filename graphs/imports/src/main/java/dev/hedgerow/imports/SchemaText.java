@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.TableDraft.Reference;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,30 +64,46 @@ final class SchemaText {
                         .formatted(
                                 quoted(
                                         ColumnNames.ends(
-                                                file(draft),
-                                                from.column().name(),
-                                                to.column().name()))));
+                                                file(draft), described(from), described(to)))));
         properties(draft, draft::isReference);
         text.append("}\n");
     }
 
+    private static String described(Reference reference) {
+        return ColumnNames.reference(
+                reference.column().name(),
+                reference.by().map(ColumnNames.properties(reference.target().profile)::get));
+    }
+
     private void reference(TableDraft draft, Reference reference) {
-        String role = ReferenceNames.role(reference.column().name());
-        String chosen = draft.profile.choice().edges().getOrDefault(reference.column().name(), "");
-        String name = chosen.isEmpty() ? "Has" + role : chosen;
-        if (!typeNames.add(name.toLowerCase(Locale.ROOT))) {
-            name = draft.type + role;
-            for (int i = 2; !typeNames.add(name.toLowerCase(Locale.ROOT)); i++) {
-                name = draft.type + role + i;
-            }
-        }
         text.append(
-                "\nedge %s: %s -> %s @description(%s)%n"
-                        .formatted(
-                                Schemas.quoted(name),
-                                Schemas.quoted(draft.type),
-                                Schemas.quoted(reference.target().type),
-                                quoted(ColumnNames.column(reference.column().name()))));
+                reference(
+                        draft.profile,
+                        draft.type,
+                        reference.target().type,
+                        described(reference),
+                        typeNames));
+    }
+
+    /**
+     * The edge type for a column of references.
+     *
+     * @param taken names of types in lower case; it gets the new one
+     */
+    static String reference(
+            TableProfile table, String from, String to, String described, Set<String> taken) {
+        String column = ColumnNames.partsOf(described, table).getFirst();
+        String chosen = table.choice().edges().getOrDefault(column, "");
+        String name = chosen.isEmpty() ? ReferenceNames.edge(column) : chosen;
+        for (int i = 1; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
+            name = from + ReferenceNames.role(column) + (i == 1 ? "" : i);
+        }
+        return "\nedge %s: %s -> %s @description(%s)%n"
+                .formatted(
+                        Schemas.quoted(name),
+                        Schemas.quoted(from),
+                        Schemas.quoted(to),
+                        quoted(ColumnNames.column(described)));
     }
 
     private void properties(TableDraft draft, Predicate<String> isLeftOut) {
@@ -103,6 +120,9 @@ final class SchemaText {
             }
             String name = names.getOrDefault(column.name(), column.name());
             boolean isKey = draft.key.contains(column.name());
+            if (isKey) {
+                column.setType(column.keyType());
+            }
             boolean nullable = !isKey && draft.profile.hasNulls(column);
             text.append("    ").append(property(name, column, nullable));
             if (isRenamed(draft, column) && column.currency().isEmpty()) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a table is going to be: its type, its key and its references, while they are found. */
 final class TableDraft {
@@ -43,9 +44,9 @@ final class TableDraft {
 
     TableDraft(TableProfile profile) {
         this.profile = profile;
-        this.type = profile.choice().type().orElse(profile.type());
+        this.type = profile.choice().type().orElse(profile.shortType());
         this.key =
-                hasChosenKey()
+                hasChosenKey() || profile.choice().isDeclared()
                         ? profile.choice().key()
                         : profile.key().map(column -> List.of(column.name())).orElse(List.of());
     }
@@ -62,8 +63,14 @@ final class TableDraft {
      *
      * @param values the number of values; a word such as NA is none, unless it is a key
      * @param matches the number of values that the other table has
+     * @param by the unique column of the other table that has the values, if that is not its key
      */
-    record Reference(ColumnProfile column, TableDraft target, long values, long matches) {
+    record Reference(
+            ColumnProfile column,
+            TableDraft target,
+            long values,
+            long matches,
+            Optional<String> by) {
         double share() {
             return values == 0 ? 0 : (double) matches / values;
         }
@@ -72,13 +79,13 @@ final class TableDraft {
         boolean isComplete(long rows) {
             boolean fits =
                     target.profile
-                            .column(target.key.getFirst())
+                            .column(by.orElseGet(target.key::getFirst))
                             .flatMap(ColumnProfile::format)
                             .filter(key ->
                                     key == ValueFormat.TEXT
                                             || column.apparentFormat().equals(Optional.of(key)))
                             .isPresent();
-            return fits && values == rows;
+            return fits && values == rows && !column.shapes().areLists();
         }
     }
 
@@ -93,6 +100,10 @@ final class TableDraft {
 
     /** Whether each row connects two others and is nothing else, as an order or a flight. */
     boolean isEdge() {
+        if (profile.choice().isDeclared()) {
+            return !profile.choice().isNode();
+        }
+
         return references.size() == 2
                 && !profile.choice().isNode()
                 && !isReferenced
@@ -104,5 +115,11 @@ final class TableDraft {
 
     boolean isReference(String column) {
         return references.stream().anyMatch(r -> r.column().name().equals(column));
+    }
+
+    /** What a user can call the table. */
+    List<String> names() {
+        return Stream.concat(Stream.of(type), profile.files().stream().map(InputFile::name))
+                .toList();
     }
 }

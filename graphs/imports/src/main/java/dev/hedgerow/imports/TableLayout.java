@@ -38,8 +38,14 @@ final class TableLayout {
      * A column with keys of another type.
      *
      * @param edge the edge from the row's node, or the type of the row itself
+     * @param by the property of the target whose values the column has, if that is not its key
      */
-    record End(EdgeType edge, NodeType target, ColumnProfile column) {}
+    record End(EdgeType edge, NodeType target, ColumnProfile column, Optional<Property> by) {
+        /** The property of the target whose values the column has. */
+        Property property() {
+            return by.orElse(target.key().getFirst());
+        }
+    }
 
     /**
      * Finds the type for the table, if the schema has one.
@@ -61,6 +67,9 @@ final class TableLayout {
         List<EntityType> types =
                 Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
                         .toList();
+        if (table.choice().isDeclared()) {
+            return declared(schema, table, types);
+        }
         Optional<String> chosen = table.choice().type();
         return types.stream()
                 .filter(type -> chosen.filter(type.name()::equals).isPresent())
@@ -70,6 +79,13 @@ final class TableLayout {
                                 table,
                                 types,
                                 type -> chosen.filter(type.declaredName()::equals).isPresent()))
+                .or(() ->
+                        only(
+                                table,
+                                types,
+                                type ->
+                                        type.name().equals(table.shortType())
+                                                && !table.shortType().equals(table.type())))
                 .or(() -> only(table, types, type -> isOf(type, table)))
                 .or(() -> only(table, types, type -> type.name().equalsIgnoreCase(table.type())))
                 .or(() -> only(table, types, type -> hasWords(type.name(), table)))
@@ -89,6 +105,24 @@ final class TableLayout {
                                                 && !hasPairs(schema, type)
                                                 && overlap(type, table) >= OVERLAP_MIN)
                                 .max(Comparator.comparingDouble(type -> overlap(type, table))));
+    }
+
+    /**
+     * The type with the declared name, or the one that was proposed for the same file and then
+     * renamed.
+     */
+    private static Optional<EntityType> declared(
+            Schema schema, TableProfile table, List<EntityType> types) {
+        String name = table.choice().qualifiedName();
+        Optional<String> file = Optional.of(table.files().getFirst().name());
+        return Optional.<EntityType>ofNullable(
+                        table.choice().isNode()
+                                ? schema.node(name).orElse(null)
+                                : schema.edge(name).orElse(null))
+                .or(() ->
+                        types.stream()
+                                .filter(type -> ColumnNames.fileOf(type.description()).equals(file))
+                                .findFirst());
     }
 
     private static boolean hasPairs(Schema schema, EntityType type) {
@@ -181,6 +215,10 @@ final class TableLayout {
 
     /** The columns with the keys of the source and the target of an edge. */
     private List<String> endColumns() {
+        if (table.choice().isDeclared()) {
+            return List.of(GraphFiles.FROM, GraphFiles.TO);
+        }
+
         List<String> columns = ColumnNames.endsOf(type.description());
         return columns.isEmpty() ? List.of("from", "to") : columns;
     }
@@ -205,23 +243,43 @@ final class TableLayout {
                             .filter(edge -> edge.from().equals(node) && edge.to().key().size() == 1)
                             .forEach(edge ->
                                     ColumnNames.columnOf(edge.description())
-                                            .flatMap(table::column)
+                                            .filter(text ->
+                                                    table.column(
+                                                                    ColumnNames.partsOf(text, table)
+                                                                            .getFirst())
+                                                            .isPresent())
                                             .ifPresent(column ->
                                                     ends.add(reference(schema, edge, column))));
         }
     }
 
-    private End reference(Schema schema, EdgeType edge, ColumnProfile column) {
+    private End reference(Schema schema, EdgeType edge, String column) {
         if (schema.countedTogether(edge, true).size() > 1) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
                     "The column '%s' of %s can refer to several node types: declare %s separately for each, with its own column"
-                            .formatted(column.name(), table.name(), edge.declaredName()));
+                            .formatted(column, table.name(), edge.declaredName()));
         }
-        return new End(edge, edge.to(), column);
+        return end(edge, edge.to(), column);
     }
 
-    private End end(EdgeType edge, NodeType target, String column) {
+    private End end(EdgeType edge, NodeType target, String described) {
+        List<String> parts = ColumnNames.partsOf(described, table);
+        String column = parts.getFirst();
+        Optional<Property> by =
+                parts.stream()
+                        .skip(1)
+                        .findFirst()
+                        .map(name ->
+                                target.property(name)
+                                        .orElseThrow(() ->
+                                                HedgerowException.of(
+                                                        Failure.SCHEMA_INVALID,
+                                                        "The edge type %s finds its nodes by '%s', which is not a property of %s"
+                                                                .formatted(
+                                                                        edge.name(),
+                                                                        name,
+                                                                        target.name()))));
         if (target.key().size() != 1) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
@@ -242,7 +300,8 @@ final class TableLayout {
                                                         column,
                                                         edge.name(),
                                                         ColumnNames.ends(
-                                                                "FILE", "COLUMN", "COLUMN")))));
+                                                                "FILE", "COLUMN", "COLUMN")))),
+                by);
     }
 
     TableProfile table() {
@@ -280,5 +339,53 @@ final class TableLayout {
                 .filter(column -> !properties.containsValue(column))
                 .filter(column -> ends.stream().noneMatch(end -> end.column() == column))
                 .toList();
+    }
+
+    /** The node types that a choice can mean. */
+    static List<NodeType> targets(Schema schema, InputFile.TableColumn chosen) {
+        return chosen.among(
+                schema.nodes(),
+                type ->
+                        Stream.concat(
+                                        Stream.of(type.name()),
+                                        ColumnNames.fileOf(type.description()).stream())
+                                .toList());
+    }
+
+    Optional<End> endOf(String column) {
+        return ends.stream().filter(end -> end.column().name().equals(column)).findFirst();
+    }
+
+    /** Fails if the schema does not have the chosen references. */
+    void checkChoices(Schema schema) {
+        table.choice()
+                .references()
+                .forEach((column, chosen) -> {
+                    if (table.column(column).isEmpty()) {
+                        throw ReferenceSearch.invalid(
+                                table,
+                                column,
+                                chosen,
+                                "the columns are "
+                                        + table.columns().stream()
+                                                .map(ColumnProfile::name)
+                                                .toList());
+                    }
+                    boolean fits =
+                            chosen.equals(InputFile.TableColumn.NONE)
+                                    ? endOf(column).isEmpty()
+                                    : endOf(column)
+                                            .filter(end ->
+                                                    targets(schema, chosen).contains(end.target()))
+                                            .isPresent();
+                    if (!fits && !table.choice().isDeclared()) {
+                        throw ReferenceSearch.invalid(
+                                table,
+                                column,
+                                chosen,
+                                "the schema of %s decides otherwise; change it, or delete its file"
+                                        .formatted(type.name()));
+                    }
+                });
     }
 }

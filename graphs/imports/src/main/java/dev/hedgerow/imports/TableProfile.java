@@ -4,6 +4,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.DecimalMark;
+import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
@@ -56,10 +57,12 @@ final class TableProfile {
     private final List<InputFile> files;
     private final Map<String, ColumnProfile> columns;
     private final long rows;
+    private String shortType;
 
     private TableProfile(
             String type, List<InputFile> files, Map<String, ColumnProfile> columns, long rows) {
         this.type = type;
+        this.shortType = type;
         this.files = List.copyOf(files);
         this.columns = columns;
         this.rows = rows;
@@ -99,6 +102,10 @@ final class TableProfile {
                             Optional.ofNullable(columns.get(column))
                                     .ifPresent(profile -> profile.setType(chosen)));
         }
+        files.getFirst()
+                .dialect()
+                .dayFirst()
+                .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
         shareDecimalMark(columns.values(), files.getFirst().decimalMark());
         return new TableProfile(type, files, columns, rows[0]);
     }
@@ -128,6 +135,15 @@ final class TableProfile {
     /** The name for the type of the rows. */
     String type() {
         return type;
+    }
+
+    /** The name for a new type: without what the names of most files have in common. */
+    String shortType() {
+        return shortType;
+    }
+
+    void setShortType(String name) {
+        shortType = name;
     }
 
     List<InputFile> files() {
@@ -187,7 +203,11 @@ final class TableProfile {
                                         || f == ValueFormat.DATE)
                         .isPresent();
         boolean isNumber = column.doubt().isPresent() && !isNamedAsKey(column);
-        return keyable && !isNumber && column.distinct().isPresent() && !hasNulls(column);
+        return keyable
+                && !isNumber
+                && !column.shapes().areLists()
+                && column.distinct().isPresent()
+                && !hasNulls(column);
     }
 
     private int score(ColumnProfile column) {
@@ -212,6 +232,7 @@ final class TableProfile {
 
     /** Whether the column's name is that of the table's type with a word such as id. */
     boolean isOwn(ColumnProfile column) {
-        return ReferenceNames.names(column.name(), type) && ReferenceNames.endsAsKey(column.name());
+        return ReferenceNames.names(column.name(), shortType)
+                && ReferenceNames.endsAsKey(column.name());
     }
 }

@@ -52,12 +52,21 @@ public final class Import {
      * @param type the type of the rows
      * @param node whether the rows are nodes, also if each only connects two others
      * @param key the columns that identify a row
+     * @param encoding of a CSV file, such as {@code windows-1252}; UTF-8 by default
+     * @param header whether the first line of a CSV file names its columns; by default, the values
+     *     show it
+     * @param dayFirst whether 01/02/2026 is in February; by default, other values must show it
+     * @param skipBadRows whether rows that cannot be read are left out and counted
      */
     public record FileChoice(
             Optional<String> type,
             Optional<Boolean> node,
             Optional<List<String>> key,
-            Optional<Map<String, ColumnChoice>> columns) {}
+            Optional<Map<String, ColumnChoice>> columns,
+            Optional<String> encoding,
+            Optional<Boolean> header,
+            Optional<Boolean> dayFirst,
+            Optional<Boolean> skipBadRows) {}
 
     /**
      * Decisions about a column.
@@ -65,11 +74,14 @@ public final class Import {
      * @param name the property
      * @param type its type in the schema language
      * @param edge for a column with references, the type of the relationships
+     * @param refersTo the type or file whose keys the column has, {@code Type.column} for another
+     *     unique column, or empty for none
      */
     public record ColumnChoice(
             Optional<String> name,
             Optional<String> type,
             Optional<String> edge,
+            Optional<String> refersTo,
             Optional<Boolean> leftOut) {}
 
     /** A request to load the last proposal. */

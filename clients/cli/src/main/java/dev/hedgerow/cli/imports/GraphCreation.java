@@ -46,6 +46,7 @@ final class GraphCreation {
                         ? Proposal.of(context.files(), edited.get(), options, folder)
                         : Proposal.of(context.files(), options, folder);
         context.progressBar().close();
+        context.keepRejected(proposal);
         if (!session.json()) {
             edited.ifPresent(
                     _ -> session.print("Using the schema of %s%n".formatted(context.schemaFile())));

@@ -59,6 +59,7 @@ final class GraphUpdate {
         }
         WriteResult preview = preview(proposal, plan, text, folder);
         context.progressBar().close();
+        context.keepRejected(proposal);
         if (!session.json()) {
             new ProposalText(session).print(proposal, plan.steps(), preview);
         } else if (!rules.yes()) {

@@ -55,7 +55,7 @@ public final class ImportCommand {
     @Command(
             name = "import",
             description =
-                    "Create a graph from CSV, JSONL and Parquet files or from PostgreSQL or Neo4j, or update it",
+                    "Create a graph from files, PostgreSQL or Neo4j, or update it",
             footer = FOOTER)
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
@@ -88,7 +88,7 @@ public final class ImportCommand {
                             description =
                                     "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
                     @Nullable List<String> nulls,
-            @Mixin DatabaseOptions database)
+            @Mixin DatabaseOptions database, @Mixin FileOptions fileOptions)
             throws IOException {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
@@ -100,11 +100,11 @@ public final class ImportCommand {
                     files,
                     database,
                     exists,
-                    hasOptions || mark != null || nulls != null);
+                    hasOptions || mark != null || nulls != null || fileOptions.isGiven());
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<InputFile> inputs = inputs(files, words, mark, bar);
+            List<InputFile> inputs = fileOptions.apply(inputs(files, words, mark, bar));
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             var context = new ImportContext(session, graphAddress, inputs, rules, bar);
             return exists

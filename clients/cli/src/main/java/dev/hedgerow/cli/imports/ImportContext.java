@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,6 +56,18 @@ record ImportContext(
     /** The file with the schema, in the current folder. */
     Path schemaFile() {
         return Path.of(address.graph().replace('/', '-') + ".pg");
+    }
+
+    /**
+     * Writes the skipped rows beside the schema file. Its name does not end with .csv, so that no
+     * later import takes it.
+     */
+    void keepRejected(Proposal proposal) throws IOException {
+        Path file = Path.of(address.graph().replace('/', '-') + ".rejected");
+        if (proposal.rejected().isPresent()) {
+            Files.copy(proposal.rejected().get(), file, StandardCopyOption.REPLACE_EXISTING);
+            session.terminal().err().println("The rows that cannot be read are in " + file);
+        }
     }
 
     /** The schema of the file, if there is one. */

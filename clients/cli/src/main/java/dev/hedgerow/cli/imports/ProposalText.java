@@ -150,6 +150,30 @@ final class ProposalText {
                     case NOT_FINITE ->
                             "%s with %s in %s, which no property can hold; these values become null"
                                     .formatted(rows, examples, column);
+                    case POSSIBLE_REFERENCE ->
+                            "%s may refer to %s; it stays a property without --ref %s.%s=%s"
+                                    .formatted(
+                                            column,
+                                            String.join(" or ", problem.examples()),
+                                            problem.table().split(", ", 2)[0],
+                                            column,
+                                            type);
+                    case UNCLEAR_DATE ->
+                            column
+                                    + " has dates that can begin with the day or the month; it stays a string without --date-order";
+                    case NO_HEADER ->
+                            "the first line is read as a row; name the columns with --columns, or use --header";
+                    case UNCLEAR_HEADER ->
+                            "the first line is read as the header, but can be a row; then use --no-header";
+                    case BAD_ROW ->
+                            "skipped %s that cannot be read, such as %s".formatted(rows, examples);
+                    case SEVERAL_LABELS ->
+                            rows
+                                    + " with several labels; the first is the type, and a property has all";
+                    case UNDIRECTED ->
+                            rows
+                                    + " without a direction; each edge is stored once, so match it with -[]-";
+                    case MARKUP -> rows + " with nested XML, such as a drawing, which is left out";
                     case UNCLEAR_NUMBER -> unclear(column, type, examples);
                     case MIXED_CURRENCIES ->
                             "%s has different currencies, or only some values have one, such as %s; its type is %s"

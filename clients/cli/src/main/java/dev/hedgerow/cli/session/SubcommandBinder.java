@@ -2,9 +2,11 @@ package dev.hedgerow.cli.session;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -73,12 +75,25 @@ public final class SubcommandBinder {
         };
     }
 
+    /** A mixin is one argument for all its options. Mixins are the last parameters of a method. */
+    private Object[] arguments(CommandSpec method) {
+        Collection<CommandSpec> mixins = method.mixins().values();
+        return Stream.<@Nullable Object>concat(
+                        method.args().stream()
+                                .filter(each ->
+                                        mixins.stream()
+                                                .noneMatch(mixin -> mixin.args().contains(each)))
+                                .map(this::value),
+                        mixins.stream().map(CommandSpec::userObject))
+                .toArray();
+    }
+
     private CommandSpec bound(Object holder, Method method) {
         CommandSpec own = CommandSpec.forAnnotatedObject(method);
         Callable<Object> call =
                 () -> {
                     try {
-                        Object[] values = own.args().stream().map(this::value).toArray();
+                        Object[] values = arguments(own);
                         return method.invoke(holder, values);
                     } catch (InvocationTargetException e) {
                         if (e.getCause() instanceof Exception cause) {

@@ -109,6 +109,21 @@ final class ParquetValue {
 
     /** The type in the schema language of a column whose values alone would suggest another. */
     static Optional<String> declaredType(Field field) {
+        if (field.isGroup()) {
+            return listType(field);
+        }
+        if (field.logical().isSetJSON() || field.is(ConvertedType.JSON)) {
+            return Optional.of("Json");
+        }
+        if (field.logical().isSetUUID()) {
+            return Optional.of("Uuid");
+        }
+        if (field.element().getType() == Type.DOUBLE) {
+            return Optional.of("F64");
+        }
+        if (field.element().getType() == Type.FLOAT || field.logical().isSetFLOAT16()) {
+            return Optional.of("F32");
+        }
         if (isString(field)) {
             return Optional.of("String");
         }
@@ -122,6 +137,26 @@ final class ParquetValue {
         return isDecimal(field) && precision > 0 && precision <= 38 && scale(field) <= precision
                 ? Optional.of("Decimal(%d,%d)".formatted(precision, scale(field)))
                 : Optional.empty();
+    }
+
+    /** The type of a list of floats or plain integers. */
+    private static Optional<String> listType(Field list) {
+        if (!(list.logical().isSetLIST() || list.is(ConvertedType.LIST))
+                || list.children().size() != 1) {
+            return Optional.empty();
+        }
+        Field repeated = list.children().getFirst();
+        Field element = repeated.children().size() == 1 ? repeated.children().getFirst() : repeated;
+        if (element.isGroup()) {
+            return Optional.empty();
+        }
+        boolean isInteger =
+                element.element().getType() == Type.INT32
+                        || element.element().getType() == Type.INT64;
+        return declaredType(element)
+                .or(() -> Optional.of("I64").filter(_ -> isInteger))
+                .filter(type -> type.matches("[FI](32|64)"))
+                .map("[%s]"::formatted);
     }
 
     private static boolean isString(Field field) {

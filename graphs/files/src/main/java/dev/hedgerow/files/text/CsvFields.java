@@ -6,6 +6,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +19,9 @@ public final class CsvFields implements Iterator<List<@Nullable String>> {
     private final Iterator<CsvRecords.Fields> iterator;
 
     public CsvFields(InputStream bytes, char separator) {
-        this.iterator = CsvSource.iterator(CsvSource.decoded(bytes), separator, records);
+        this.iterator =
+                CsvSource.iterator(
+                        CsvSource.decoded(bytes, StandardCharsets.UTF_8), separator, records);
     }
 
     @Override

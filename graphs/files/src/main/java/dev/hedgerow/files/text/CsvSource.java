@@ -15,10 +15,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Reads rows from a CSV file; see {@link Csv} for the format. */
 public final class CsvSource implements RowSource {
@@ -30,19 +34,26 @@ public final class CsvSource implements RowSource {
     private final CsvRecords records = new CsvRecords();
     private final CloseableIterator<CsvRecords.Fields> iterator;
     private Optional<CsvPlan> plan = Optional.empty();
+    private final Optional<List<String>> columns;
     private boolean ended;
+    private boolean isBroken;
 
     public CsvSource(CsvLayout mapping, Input input) {
+        this(mapping, input, StandardCharsets.UTF_8, Optional.empty());
+    }
+
+    public CsvSource(
+            CsvLayout mapping, Input input, Charset encoding, Optional<List<String>> columns) {
+        this.columns = columns;
         this.mapping = mapping;
         this.input = input;
-        BufferedReader text = decoded(input);
+        BufferedReader text = decoded(input, encoding);
         this.iterator = iterator(text, separator(text), records);
     }
 
-    static BufferedReader decoded(InputStream bytes) {
+    static BufferedReader decoded(InputStream bytes, Charset encoding) {
         var decoder =
-                StandardCharsets.UTF_8
-                        .newDecoder()
+                encoding.newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .onUnmappableCharacter(CodingErrorAction.REPLACE)
                         .replaceWith(CsvRecords.BROKEN);
@@ -101,10 +112,11 @@ public final class CsvSource implements RowSource {
         }
         try {
             if (plan.isEmpty()) {
-                var refusal = readHeader();
-                if (refusal.isPresent()) {
-                    ended = true;
-                    return refusal;
+                var first = readHeader();
+                if (first.isPresent()) {
+                    isBroken = plan.isEmpty();
+                    ended = isBroken;
+                    return first;
                 }
             }
             if (!iterator.hasNext()) {
@@ -116,6 +128,7 @@ public final class CsvSource implements RowSource {
             // An unclosed quote hides an unknown part of the file, so the rest cannot be
             // trusted.
             ended = true;
+            isBroken = true;
             return Optional.of(CsvErrors.broken(new SourceLocation(name(), records.line()), e));
         } catch (UncheckedIOException e) {
             throw Input.failed(
@@ -125,17 +138,36 @@ public final class CsvSource implements RowSource {
         }
     }
 
+    @Override
+    public boolean isBroken() {
+        return isBroken;
+    }
+
+    /** The header of a file that has none. */
+    private static CsvRecords.Fields named(List<String> names, CsvRecords.Fields first) {
+        return new CsvRecords.Fields(
+                first.line(),
+                names.isEmpty()
+                        ? IntStream.rangeClosed(1, first.texts().size())
+                                .mapToObj(i -> "column_" + i)
+                                .toList()
+                        : names,
+                new BitSet());
+    }
+
+    /** Returns the problem of the header, or the first row of a file without one. */
     private Optional<Row> readHeader() {
         if (!iterator.hasNext()) {
             var sourceLocation = new SourceLocation(name(), 1);
             var violation = new Violation(sourceLocation.toString(), "the file has no header line");
             return Optional.of(new Row.BadRow(sourceLocation, violation));
         }
-        var header = iterator.next();
+        var first = iterator.next();
+        var header = columns.map(names -> named(names, first)).orElse(first);
         return switch (CsvPlan.of(mapping, header)) {
             case CsvPlan.Made(CsvPlan made) -> {
                 plan = Optional.of(made);
-                yield Optional.empty();
+                yield columns.map(_ -> made.row(first));
             }
             case CsvPlan.Refused(Violation violation) ->
                     Optional.of(

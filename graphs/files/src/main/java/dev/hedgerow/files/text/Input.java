@@ -18,6 +18,7 @@ public final class Input extends FilterInputStream {
     private final String name;
     private final OptionalLong bytesTotal;
     private final AtomicLong bytesRead = new AtomicLong();
+    private long limit = Long.MAX_VALUE;
 
     public Input(InputStream stream, String name, OptionalLong bytesTotal) {
         super(stream);
@@ -59,6 +60,11 @@ public final class Input extends FilterInputStream {
         };
     }
 
+    /** Bounds what a streaming parser can buffer: reading fails after so many more bytes. */
+    void allow(long bytes) {
+        limit = bytesRead() + bytes;
+    }
+
     String name() {
         return name;
     }
@@ -82,6 +88,9 @@ public final class Input extends FilterInputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (bytesRead() > limit) {
+            throw new IOException("an element is too long");
+        }
         int count = super.read(bytes, offset, length);
         if (count > 0) {
             bytesRead.addAndGet(count);

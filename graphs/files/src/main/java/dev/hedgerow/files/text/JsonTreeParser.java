@@ -4,6 +4,7 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Violation;
+import java.io.InputStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,8 +88,25 @@ public final class JsonTreeParser {
         }
     }
 
+    static JsonParser open(InputStream stream) {
+        return FACTORY.createParser(ObjectReadContext.empty(), stream);
+    }
+
+    /** Parses the object whose first token is the current one. */
+    static Outcome object(SourceLocation place, JsonParser parser) {
+        var text = new JsonTreeParser(place, parser, false);
+        var members = new LinkedHashMap<String, @Nullable Object>();
+        String problem =
+                parser.currentToken() == JsonToken.START_OBJECT
+                        ? text.members(members, false)
+                        : "the element of the array is not a JSON object";
+        return problem == null
+                ? new Parsed(members, Map.of())
+                : text.refused(text.column(), problem);
+    }
+
     /** The message of the parser without the description of its input. */
-    private static String sentence(JacksonException e) {
+    static String sentence(JacksonException e) {
         String text = String.valueOf(e.getOriginalMessage());
         int source = text.indexOf(" (start marker");
         return source < 0 ? text : text.substring(0, source);

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * with a currency.
  */
 final class Amounts {
-    /** Other codes are words or keys too, such as CUP 1 and PEN 2. */
+    /**
+     * Other codes are words or keys too, such as CUP 1 and PEN 2. Percent is treated as a currency.
+     */
     private static final String CURRENCY =
-            "(\\p{Sc}|EUR|USD|GBP|CHF|JPY|CNY|INR|CAD|AUD|NZD|SEK|NOK|DKK|PLN|CZK|HUF|BRL|MXN|ZAR|SGD|HKD|KRW)";
+            "(\\p{Sc}|%|EUR|USD|GBP|CHF|JPY|CNY|INR|CAD|AUD|NZD|SEK|NOK|DKK|PLN|CZK|HUF|BRL|MXN|ZAR|SGD|HKD|KRW)";
 
     /** Symbols of one currency only; the dollar has many. */
     private static final Map<String, String> CODES = Map.of("€", "EUR", "£", "GBP", "₹", "INR");

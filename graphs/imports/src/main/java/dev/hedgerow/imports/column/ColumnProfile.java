@@ -85,13 +85,14 @@ public final class ColumnProfile {
     private final Set<Object> truths = new HashSet<>();
     private final Map<ValueFormat, Integer> scales = new EnumMap<>(ValueFormat.class);
     private final AmountProfile amounts = new AmountProfile();
+    private final ShapeProfile shapes = new ShapeProfile();
     private Optional<LongSet> distinct = Optional.of(new LongSet());
     private long values;
     private long repeated;
     private long nonFinite;
     private final Set<String> nonFiniteWords = new TreeSet<>();
     private int wholeDigits;
-    private Optional<String> declaredType = Optional.empty();
+    private final Set<String> declaredTypes = new TreeSet<>();
     private boolean hasStrings;
     private boolean mustBeText;
     private boolean hasFewValues;
@@ -129,6 +130,7 @@ public final class ColumnProfile {
         } else {
             values++;
             keepFormats(value);
+            shapes.add(raw);
         }
         distinct.ifPresent(set -> addDistinct(set, value));
     }
@@ -241,10 +243,8 @@ public final class ColumnProfile {
             // a column with Y alone can be anything
             possible.removeAll(EnumSet.of(ValueFormat.YES_NO, ValueFormat.Y_N, ValueFormat.T_F));
         }
-        if (possible.contains(ValueFormat.DAY_FIRST)
-                && possible.contains(ValueFormat.MONTH_FIRST)) {
-            // 01/02/2026 alone does not say which it is
-            possible.removeAll(EnumSet.of(ValueFormat.DAY_FIRST, ValueFormat.MONTH_FIRST));
+        if (hasUnclearDates()) {
+            possible.removeAll(MOMENTS);
         }
         if (doubt().isPresent()) {
             possible.removeAll(NUMBERS);
@@ -256,6 +256,21 @@ public final class ColumnProfile {
                             : EnumSet.of(ValueFormat.AMOUNT_COMMA));
         }
         return possible.stream().findFirst();
+    }
+
+    /** Whether all values are like 01/02/2026, which can begin with the day or the month. */
+    public boolean hasUnclearDates() {
+        return values > 0 && formats.stream().filter(MOMENTS::contains).count() > 1;
+    }
+
+    /** Decides what 01/02/2026 is. */
+    public void setDayFirst(boolean isDayFirst) {
+        formats.remove(isDayFirst ? ValueFormat.MONTH_FIRST : ValueFormat.DAY_FIRST);
+        formats.remove(isDayFirst ? ValueFormat.MONTH_FIRST_TIME : ValueFormat.DAY_FIRST_TIME);
+    }
+
+    public ShapeProfile shapes() {
+        return shapes;
     }
 
     /** The decimal mark that the values show. Whole numbers, and 1.000 alone, show none. */
@@ -310,13 +325,15 @@ public final class ColumnProfile {
         chosenType = Optional.of(type);
     }
 
-    /**
-     * Sets the type that the file declares. String always applies, others if the numbers need more
-     * than the usual types.
-     */
+    /** Sets the type that a file declares. If files disagree, the values decide. */
     public void setDeclaredType(String type) {
-        declaredType = Optional.of(type);
-        mustBeText |= type.equals(ValueFormat.TEXT.type());
+        declaredTypes.add(type);
+        mustBeText |= type.equals(ValueFormat.TEXT.type()) || isDeclaredJson();
+    }
+
+    /** Whether its strings are JSON texts. */
+    public boolean isDeclaredJson() {
+        return declaredTypes.equals(Set.of("Json"));
     }
 
     /** The number of cells with NaN or an infinity, which count as null. */
@@ -331,7 +348,21 @@ public final class ColumnProfile {
 
     /** The type of the column in the schema language. */
     public String type() {
-        return chosenType.orElseGet(this::typeOfValues);
+        return chosenType.or(this::declared).orElseGet(this::typeOfValues);
+    }
+
+    /** The type as part of a key. pandas declares whole numbers as floats. */
+    public String keyType() {
+        String type = type();
+        boolean fits = chosenType.isPresent() || !type.matches("F32|F64|Json|\\[.*");
+        return fits ? type : format().orElse(ValueFormat.TEXT).type();
+    }
+
+    private Optional<String> declared() {
+        return declaredTypes.stream()
+                .findFirst()
+                .filter(_ -> declaredTypes.size() == 1)
+                .map(type -> type.startsWith("[") ? shapes.listType(type) : type);
     }
 
     private String typeOfValues() {
@@ -343,12 +374,12 @@ public final class ColumnProfile {
                 yield isCount ? "I64" : scale <= 2 ? "Decimal(18,2)" : "Decimal(18,4)";
             }
             case EXACT ->
-                    declaredType.orElse(
-                            "Decimal(%d,%d)"
-                                    .formatted(
-                                            ValueFormat.EXACT_DIGITS,
-                                            scales.getOrDefault(format, 0)));
-            case REAL, TEXT -> declaredType.orElse(format.type());
+                    "Decimal(%d,%d)"
+                            .formatted(ValueFormat.EXACT_DIGITS, scales.getOrDefault(format, 0));
+            case TEXT ->
+                    hasStrings || values == 0 || !nullWords.isEmpty()
+                            ? format.type()
+                            : shapes.textType();
             default -> format.type();
         };
     }

@@ -21,6 +21,8 @@ final class Moments {
     private static final Pattern DOTS = Pattern.compile("([0-9]{1,2})\\.([0-9]{1,2})\\.([0-9]{4})");
     private static final Pattern SLASHES = Pattern.compile("([0-9]{1,2})/([0-9]{1,2})/([0-9]{4})");
     private static final Pattern OFFSET = Pattern.compile("([+-][0-9]{2})([0-9]{2})$");
+    private static final Pattern SPREADSHEET =
+            Pattern.compile("([0-9./]{8,10}) ([0-9]{1,2})(:[0-9]{2}(?::[0-9]{2})?)(?: ?([AP])M)?");
     private static final int TIME_LENGTH = "2026-01-31 12:00".length();
     private static final int NANOS_PER_MICRO = 1000;
 
@@ -38,7 +40,7 @@ final class Moments {
     private static final DateTimeFormatter WITH_OFFSET =
             new DateTimeFormatterBuilder()
                     .append(LOCAL)
-                    .appendOffset("+HH:MM", "Z")
+                    .appendOffset("+HH:mm", "Z")
                     .toFormatter(Locale.ROOT)
                     .withResolverStyle(ResolverStyle.STRICT);
 
@@ -54,6 +56,9 @@ final class Moments {
                 case DATE_DOTS -> date(DOTS.matcher(text), 3, 2, 1);
                 case DAY_FIRST -> date(SLASHES.matcher(text), 3, 2, 1);
                 case MONTH_FIRST -> date(SLASHES.matcher(text), 3, 1, 2);
+                case DOTS_TIME -> withTime(ValueFormat.DATE_DOTS, text);
+                case DAY_FIRST_TIME -> withTime(ValueFormat.DAY_FIRST, text);
+                case MONTH_FIRST_TIME -> withTime(ValueFormat.MONTH_FIRST, text);
                 default -> text.length() < TIME_LENGTH ? null : time(text);
             };
         } catch (DateTimeException _) {
@@ -89,5 +94,20 @@ final class Moments {
                         && time.toInstant().atOffset(ZoneOffset.UTC).getYear() >= 1
                         && time.toInstant().atOffset(ZoneOffset.UTC).getYear() <= 9999;
         return fits ? time.toInstant().toString() : null;
+    }
+
+    private static @Nullable String withTime(ValueFormat dateFormat, String text) {
+        Matcher parts = SPREADSHEET.matcher(text);
+        String date = parts.matches() ? parse(dateFormat, parts.group(1)) : null;
+        if (date == null) {
+            return null;
+        }
+        int hour = Integer.parseInt(parts.group(2));
+        if (parts.group(4) != null) {
+            hour =
+                    ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(hour) % 12
+                            + (parts.group(4).equals("P") ? 12 : 0);
+        }
+        return time(date + (hour < 10 ? "T0" : "T") + hour + parts.group(3));
     }
 }

@@ -33,6 +33,12 @@ public enum ValueFormat {
     EXACT,
     DATE,
     DATE_TIME,
+    /** {@code 31.12.2026 9:05} */
+    DOTS_TIME,
+    /** {@code 31/12/2026 9:05} */
+    DAY_FIRST_TIME,
+    /** {@code 12/31/2026 9:05 PM} */
+    MONTH_FIRST_TIME,
     /** {@code 31.12.2026} */
     DATE_DOTS,
     /** {@code 31/12/2026} */
@@ -74,7 +80,14 @@ public enum ValueFormat {
             case AMOUNT_COMMA -> raw instanceof String text ? Amounts.withComma(text) : null;
             case REAL -> real(raw);
             case EXACT -> number(raw);
-            case DATE, DATE_TIME, DATE_DOTS, DAY_FIRST, MONTH_FIRST ->
+            case DATE,
+                    DATE_TIME,
+                    DOTS_TIME,
+                    DAY_FIRST_TIME,
+                    MONTH_FIRST_TIME,
+                    DATE_DOTS,
+                    DAY_FIRST,
+                    MONTH_FIRST ->
                     raw instanceof String text ? Moments.parse(this, text) : null;
             case TEXT_LIST ->
                     raw instanceof List<?> list && list.stream().allMatch(String.class::isInstance)
@@ -94,7 +107,7 @@ public enum ValueFormat {
             case REAL -> "F64";
             case EXACT -> "Decimal(38,18)";
             case DATE, DATE_DOTS, DAY_FIRST, MONTH_FIRST -> "Date";
-            case DATE_TIME -> "DateTime";
+            case DATE_TIME, DOTS_TIME, DAY_FIRST_TIME, MONTH_FIRST_TIME -> "DateTime";
             case TEXT_LIST -> "[String]";
             case JSON -> "Json";
             case TEXT -> "String";
@@ -127,7 +140,10 @@ public enum ValueFormat {
 
     private static boolean isNumber(String text) {
         char last = text.isEmpty() ? ' ' : text.charAt(text.length() - 1);
-        boolean digits = text.chars().anyMatch(c -> c >= '0' && c <= '9');
+        boolean digits =
+                text.chars()
+                        .takeWhile(c -> c != 'e' && c != 'E')
+                        .anyMatch(c -> c >= '0' && c <= '9');
         return (last == '.' || (last >= '0' && last <= '9'))
                 && digits
                 && NUMBER.matcher(text).matches();

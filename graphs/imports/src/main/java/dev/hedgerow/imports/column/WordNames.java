@@ -1,6 +1,7 @@
 package dev.hedgerow.imports.column;
 
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,14 +19,26 @@ public final class WordNames {
     private static final Pattern PLAIN = Pattern.compile("[a-z][A-Za-z0-9_]{0,55}");
     private static final Pattern FOLDER = Pattern.compile("^.*[/\\\\]");
     private static final Pattern ENDING =
-            Pattern.compile("(?i)(\\.(csv|tsv|txt|jsonl|ndjson|json|parquet|pq|gz))+$");
+            Pattern.compile("(?i)(\\.(csv|tsv|txt|dat|jsonl|ndjson|json|parquet|pq|graphml|gz))+$");
 
     /** The date or number of an export, as in {@code customers-2026-12-01}. */
     private static final Pattern NUMBERS =
             Pattern.compile("^[-_ .0-9]+|[-_ .]+[-_ .0-9]+$|[(].*[)]$");
 
     private static final Set<String> RESERVED = Set.of("true", "false", "null", "from", "to");
-    private static final Set<String> SINGULAR = Set.of("series", "species", "news", "sms", "gps");
+    private static final Set<String> FILLERS = Set.of("dataset", "dump");
+    private static final Set<String> SINGULAR =
+            Set.of(
+                    "series",
+                    "species",
+                    "news",
+                    "sms",
+                    "gps",
+                    "pandas",
+                    "polars",
+                    "postgres",
+                    "analytics",
+                    "kubernetes");
     private static final Map<String, String> IRREGULAR =
             Map.of(
                     "people",
@@ -64,6 +77,58 @@ public final class WordNames {
         String plain = NUMBERS.matcher(base).replaceAll("");
         String name = capitals(words(plain));
         return name.isEmpty() || !Character.isLetter(name.charAt(0)) ? "Row" + name : name;
+    }
+
+    /** Whether a name ends like that of a file with rows. */
+    public static boolean isFile(String name) {
+        return ENDING.matcher(name).find();
+    }
+
+    /**
+     * The names of types without the words that most of them begin with, and without a last word
+     * such as dataset.
+     *
+     * @param meaningful words that stay, because they name things
+     * @return in the same order; unchanged if two would become equal
+     */
+    public static List<String> shortened(List<String> types, Set<String> meaningful) {
+        List<List<String>> names =
+                types.stream().<List<String>>map(type -> new ArrayList<>(words(type))).toList();
+        names.stream()
+                .filter(name -> name.size() > 1 && FILLERS.contains(name.getLast()))
+                .forEach(List::removeLast);
+        for (List<String> name : names) {
+            boolean isCommon = true;
+            while (isCommon && name.size() > 1) {
+                String first = singular(name.getFirst());
+                List<List<String>> sharing =
+                        names.stream()
+                                .filter(other -> singular(other.getFirst()).equals(first))
+                                .toList();
+                isCommon =
+                        sharing.size() > Math.max(1, names.size() / 2)
+                                && !meaningful.contains(first)
+                                && sharing.stream()
+                                        .allMatch(other ->
+                                                other.size() > 1
+                                                        && Character.isLetter(
+                                                                other.get(1).charAt(0)));
+                if (isCommon) {
+                    sharing.forEach(List::removeFirst);
+                }
+            }
+        }
+        var result = new ArrayList<String>();
+        for (int i = 0; i < types.size(); i++) {
+            result.add(
+                    names.get(i).equals(words(types.get(i)))
+                            ? types.get(i)
+                            : capitals(names.get(i)));
+        }
+        return result.stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().count()
+                        == types.size()
+                ? result
+                : types;
     }
 
     /** The words with capitals and the last one in the singular. */

@@ -153,15 +153,12 @@ final class ImportRoutes {
                                 .orElse(MissingNodes.CREATE),
                         false,
                         Optional.empty());
-        Map<String, InputFile> inputs = new LinkedHashMap<>();
+
         Proposal proposal =
                 folder.propose(
                         path -> {
                             String name = String.valueOf(path.getFileName());
-                            InputFile file =
-                                    input(path, Optional.ofNullable(choices.get(name)), progress);
-                            inputs.put(name, file);
-                            return file;
+                            return input(path, Optional.ofNullable(choices.get(name)), progress);
                         },
                         options,
                         body.graph()
@@ -170,7 +167,7 @@ final class ImportRoutes {
                                                 account.offCpu(
                                                         () -> export(principal, graph, export))));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
-        inputs.forEach((name, file) -> samples.put(name, file.first(SAMPLE)));
+        proposal.inputs().forEach(file -> samples.put(file.name(), file.first(SAMPLE)));
         return new ImportProposal(
                 Schemas.print(proposal.schema()),
                 proposal.tables(),
@@ -186,6 +183,7 @@ final class ImportRoutes {
         Set<String> leftOut = new HashSet<>();
         Map<String, String> types = new HashMap<>();
         Map<String, String> edges = new HashMap<>();
+        Map<String, InputFile.TableColumn> references = new HashMap<>();
         choice.flatMap(FileChoice::columns)
                 .orElse(Map.of())
                 .forEach((column, each) -> {
@@ -194,6 +192,11 @@ final class ImportRoutes {
                     each.edge().ifPresent(edge -> edges.put(column, edge));
                     if (each.leftOut().orElse(false)) {
                         leftOut.add(column);
+                    } else {
+                        each.refersTo()
+                                .ifPresent(target ->
+                                        references.put(
+                                                column, InputFile.TableColumn.parse(target)));
                     }
                 });
         var table =
@@ -203,7 +206,22 @@ final class ImportRoutes {
                         choice.flatMap(FileChoice::key).orElse(List.of()),
                         types,
                         edges);
-        return new InputFile(path, targets, leftOut, Set.of(), Optional.empty(), table, progress);
+        var dialect =
+                new InputFile.Dialect(
+                        choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
+                        choice.flatMap(FileChoice::header),
+                        List.of(),
+                        choice.flatMap(FileChoice::dayFirst),
+                        choice.flatMap(FileChoice::skipBadRows).orElse(false));
+        return new InputFile(
+                path,
+                targets,
+                leftOut,
+                Set.of(),
+                Optional.empty(),
+                table.withReferences(references),
+                dialect,
+                progress);
     }
 
     /** Writes the rows of a graph to a file. Returns its schema. */

@@ -1904,6 +1904,7 @@ components:
         name: {type: string, description: "The property"}
         type: {type: string, description: "Its type in the schema language"}
         edge: {type: string, description: "For a column with references, the type of the relationships"}
+        refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none"}
         leftOut: {type: boolean}
       additionalProperties: false
     Commit:
@@ -2192,6 +2193,10 @@ components:
         node: {type: boolean, description: "Whether the rows are nodes, also if each only connects two others"}
         key: {type: array, items: {type: string}, description: "The columns that identify a row"}
         columns: {type: object, additionalProperties: {$ref: "#/components/schemas/ColumnChoice"}}
+        encoding: {type: string, description: "Of a CSV file, such as `windows-1252`; UTF-8 by default"}
+        header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, the values show it"}
+        dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, other values must show it"}
+        skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
       additionalProperties: false
     FindRequest:
       description: "A search by property values."
@@ -2769,7 +2774,7 @@ components:
     ProposedTable:
       description: "What becomes of the files of one table."
       type: object
-      required: [files, rows, type, ends, key, properties, columns, references, nulls, leftOut]
+      required: [files, rows, type, ends, key, properties, columns, references, nulls, leftOut, declared]
       properties:
         files: {type: array, items: {type: string}, description: "The names of the files"}
         rows: {type: integer}
@@ -2781,6 +2786,7 @@ components:
         references: {type: array, items: {$ref: "#/components/schemas/ProposedTableReference"}, description: "The columns with keys of other nodes"}
         nulls: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "Column to the words that mean null in it"}
         leftOut: {type: array, items: {type: string}, description: "The columns that are not loaded"}
+        declared: {type: boolean, description: "Whether the format of the files declares types, keys and references, so that there are no choices"}
     ProposedTableColumn:
       description: "A column whose values are those of a property."
       type: object
@@ -2797,7 +2803,7 @@ components:
       properties:
         column: {type: string}
         edge: {type: string, description: "The type of the edge"}
-        target: {type: string}
+        target: {type: string, description: "The node type; `Type.property` if the values are not its keys"}
         rows: {type: integer, description: "The number of rows with a value"}
         matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
     PutSchedule:
@@ -3089,7 +3095,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, POSSIBLE_REFERENCE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

@@ -1,6 +1,5 @@
-package dev.hedgerow.imports;
+package dev.hedgerow.imports.column;
 
-import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -8,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** What the name of a column says about the rows that its values name. */
-final class ReferenceNames {
+public final class ReferenceNames {
     private static final Set<String> KEY_WORDS =
             Set.of(
                     "id", "key", "code", "no", "nr", "number", "ref", "uuid", "guid", "fk", "sku",
@@ -78,7 +77,7 @@ final class ReferenceNames {
      *
      * @param type of the other rows
      */
-    static boolean isQuantity(String column, String type) {
+    public static boolean isQuantity(String column, String type) {
         List<String> words =
                 singular(column).stream()
                         .filter(word -> !word.chars().allMatch(Character::isDigit))
@@ -100,6 +99,7 @@ final class ReferenceNames {
                                 || SELF_WORDS.contains(word)
                                 || NEUTRAL.contains(word)
                                 || typeWords.contains(word)
+                                || word.equals("report")
                                 || word.equals("by"));
     }
 
@@ -116,7 +116,7 @@ final class ReferenceNames {
     }
 
     /** Whether the column's name contains the type's: billing_customer_id names Customer. */
-    static boolean names(String column, String type) {
+    public static boolean names(String column, String type) {
         List<String> words = singular(column);
         List<String> typeWords = singular(type);
         String joined = String.join("", typeWords);
@@ -132,7 +132,7 @@ final class ReferenceNames {
     }
 
     /** Whether the name ends with a word such as id, also without a border as in customerid. */
-    static boolean endsAsKey(String column) {
+    public static boolean endsAsKey(String column) {
         String lower = column.toLowerCase(Locale.ROOT);
         return KEY_WORDS.stream().anyMatch(lower::endsWith);
     }
@@ -140,25 +140,29 @@ final class ReferenceNames {
     /**
      * Whether the name alone says which key is meant: {@code sku} does, and {@code id} does not.
      */
-    static boolean isSpecific(String column) {
+    public static boolean isSpecific(String column) {
+        if (column.matches("column_[0-9]+")) {
+            return false;
+        }
         List<String> words = WordNames.words(column);
         return words.size() > 1
                 || !KEY_WORDS.contains(String.join("", words))
                 || words.contains("sku");
     }
 
-    static boolean isSelf(String column) {
+    public static boolean isSelf(String column) {
         return WordNames.words(column).stream().anyMatch(SELF_WORDS::contains);
     }
 
-    static boolean isRole(String column) {
+    public static boolean isRole(String column) {
         return WordNames.words(column).stream().anyMatch(ROLES::contains);
     }
 
     /** The role of the referenced row: {@code BillingCustomer} for billing_customer_id. */
-    static String role(String column) {
+    public static String role(String column) {
         List<String> words = new ArrayList<>(WordNames.words(column));
-        while (words.size() > 1 && KEY_WORDS.contains(words.getLast())) {
+        while (words.size() > 1
+                && KEY_WORDS.contains(words.getLast().replaceFirst("^(id|key|code)s$", "$1"))) {
             words.removeLast();
         }
         if (words.size() > 1 && words.getFirst().equals("fk")) {
@@ -166,5 +170,21 @@ final class ReferenceNames {
         }
         String role = WordNames.capitals(words);
         return role.isEmpty() ? "Other" : role;
+    }
+
+    /**
+     * The name of the edge type: {@code HasManager} for manager_id, and {@code ReportsTo} for
+     * reports_to.
+     */
+    public static String edge(String column) {
+        String role = role(column);
+        return role.matches(".+(To|By|In|Of|For|At|On|From|With)") ? role : "Has" + role;
+    }
+
+    /** Whether the name says that the values identify rows of some kind, as support_rep_id does. */
+    public static boolean isForeignKey(String column) {
+        List<String> words = WordNames.words(column);
+        return words.size() > 1
+                && Set.of("id", "ids", "key", "keys", "fk", "ref").contains(words.getLast());
     }
 }

@@ -1,0 +1,137 @@
+package dev.hedgerow.cli.imports;
+
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.InputFile.TableColumn;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code import} that say how files are written, and what their columns refer to.
+ */
+final class FileOptions {
+    /** The values of {@code --date-order}. */
+    enum DateOrder {
+        DMY,
+        MDY
+    }
+
+    @Option(
+            names = "--ref",
+            paramLabel = "FILE.COLUMN=FILE[.COLUMN]",
+            description =
+                    "Make a column a reference to the key, or another unique column, of a file or type; with nothing after =, keep it a property")
+    List<String> references = new ArrayList<>();
+
+    @Option(
+            names = "--header",
+            negatable = true,
+            description =
+                    "Whether the first line of CSV files names the columns; by default, the values show it")
+    @Nullable Boolean header;
+
+    @Option(
+            names = "--columns",
+            paramLabel = "[FILE=]NAME,…",
+            description = "The columns of a CSV file without a header")
+    List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of CSV files, such as windows-1252; default: UTF-8")
+    @Nullable String encoding;
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "dmy|mdy",
+            description = "The order in dates such as 01/02/2026")
+    @Nullable DateOrder dateOrder;
+
+    @Option(
+            names = "--skip-bad-rows",
+            description = "Leave out rows that cannot be read, and write them to GRAPH.rejected")
+    boolean skipBadRows;
+
+    boolean isGiven() {
+        return isForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
+    }
+
+    private boolean isForCsv() {
+        return header != null || encoding != null || !columns.isEmpty();
+    }
+
+    /** The files with these options. */
+    List<InputFile> apply(List<InputFile> files) {
+        if (isForCsv() && files.stream().allMatch(InputFile::isTyped)) {
+            throw UsageErrors.of(
+                    "--header, --columns and --encoding are for CSV files, and there is none");
+        }
+        return files.stream()
+                .map(file ->
+                        file.with(
+                                file.choice().withReferences(references(file, files)),
+                                dialect(file, files)))
+                .toList();
+    }
+
+    private Dialect dialect(InputFile file, List<InputFile> files) {
+        boolean isCsv = !file.isTyped();
+        List<String> names = List.of();
+        for (String option : columns) {
+            int equals = option.indexOf('=');
+            if (equals < 0
+                    ? isCsv
+                    : means(
+                            new TableColumn(option.substring(0, equals), Optional.empty()),
+                            file,
+                            files)) {
+                names = List.of(option.substring(equals + 1).split(",", -1));
+            }
+        }
+        return new Dialect(
+                Optional.ofNullable(encoding).filter(_ -> isCsv).map(Dialect::charset),
+                Optional.ofNullable(header).filter(_ -> isCsv),
+                names,
+                Optional.ofNullable(dateOrder).map(DateOrder.DMY::equals),
+                skipBadRows);
+    }
+
+    private Map<String, TableColumn> references(InputFile file, List<InputFile> files) {
+        var chosen = new HashMap<String, TableColumn>();
+        for (String option : references) {
+            String[] sides = option.split("=", 2);
+            TableColumn source = TableColumn.parse(sides[0]);
+            if (sides.length < 2 || source.column().isEmpty()) {
+                throw UsageErrors.of(
+                        "'%s' is not a reference: expected one such as payments.order_id=orders"
+                                .formatted(option));
+            }
+            if (means(source, file, files)) {
+                chosen.put(source.column().get(), TableColumn.parse(sides[1]));
+            }
+        }
+        return chosen;
+    }
+
+    /** Whether a name is that of the file's table. */
+    private static boolean means(TableColumn name, InputFile file, List<InputFile> files) {
+        List<String> found =
+                name.among(files, each -> List.of(each.name())).stream()
+                        .map(InputFile::typeName)
+                        .distinct()
+                        .toList();
+        if (found.size() != 1) {
+            throw UsageErrors.of(
+                    "'%s' does not name one of the files %s"
+                            .formatted(name.table(), files.stream().map(InputFile::name).toList()));
+        }
+        return found.contains(file.typeName());
+    }
+}

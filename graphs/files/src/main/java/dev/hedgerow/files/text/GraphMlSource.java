@@ -1,0 +1,201 @@
+package dev.hedgerow.files.text;
+
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.GraphMl;
+import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.SourceLocation;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+
+/** See {@link GraphMl}. */
+public final class GraphMlSource extends DocumentSource {
+    private static final String LABEL = "~label";
+
+    /** The parser keeps every name that it has seen. */
+    private static final int NAMES_MAX = 10_000;
+
+    private final Map<String, Key> keys = new LinkedHashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private @Nullable XMLStreamReader reader;
+    private boolean isDirected = true;
+    private boolean hasGraph;
+
+    private record Key(String domain, String column, Optional<String> fallback) {}
+
+    public GraphMlSource(Input input) {
+        super(input);
+    }
+
+    private XMLStreamReader xml() throws XMLStreamException {
+        if (reader == null) {
+            XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+            factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+            factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+            // without a DTD there are only entities such as &amp;, of which the JDK allows 100,000
+            factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
+            factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
+            reader = factory.createXMLStreamReader(input);
+        }
+        return reader;
+    }
+
+    private int advance() throws XMLStreamException {
+        XMLStreamReader xml = xml();
+        int event = xml.next();
+        if (xml.isStartElement()) {
+            names.add(xml.getPrefix() + xml.getLocalName());
+            for (int i = 0; i < xml.getAttributeCount(); i++) {
+                names.add(xml.getAttributePrefix(i) + xml.getAttributeLocalName(i));
+            }
+            for (int i = 0; i < xml.getNamespaceCount(); i++) {
+                names.add(xml.getNamespacePrefix(i) + xml.getNamespaceURI(i));
+            }
+        } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+            names.add(xml.getPITarget());
+        }
+        if (names.size() > NAMES_MAX) {
+            throw new XMLStreamException("it has too many different names");
+        }
+        return event;
+    }
+
+    @Override
+    Optional<Row> read() {
+        try {
+            while (xml().hasNext()) {
+                switch (advance() == XMLStreamConstants.START_ELEMENT ? xml().getLocalName() : "") {
+                    case "key" -> key();
+                    case "graph" -> {
+                        if (hasGraph) {
+                            throw new XMLStreamException("it has several graphs");
+                        }
+                        hasGraph = true;
+                        isDirected = !attribute("edgedefault", "").equals("undirected");
+                    }
+                    case "node", "edge" -> {
+                        return Optional.of(element(xml().getLocalName()));
+                    }
+                    case "hyperedge" ->
+                            throw new XMLStreamException("hyperedges are not supported");
+                    default -> {}
+                }
+            }
+            return Optional.empty();
+        } catch (XMLStreamException e) {
+            return bad(
+                    reader == null ? 1 : reader.getLocation().getLineNumber(),
+                    "the GraphML cannot be read: "
+                            + String.valueOf(e.getMessage())
+                                    .replaceFirst("(?s)^ParseError.*?Message: ", ""));
+        }
+    }
+
+    private String attribute(String name, String fallback) throws XMLStreamException {
+        return Objects.requireNonNullElse(xml().getAttributeValue(null, name), fallback);
+    }
+
+    /** Moves to the next child of the current element; false at its end. */
+    private boolean child() throws XMLStreamException {
+        do {
+            advance();
+        } while (!xml().isStartElement() && !xml().isEndElement());
+        return xml().isStartElement();
+    }
+
+    /** Reads to the end of the current element; empty if it has children. */
+    private Optional<String> text() throws XMLStreamException {
+        var text = new StringBuilder();
+        boolean isPlain = true;
+        int depth = 1;
+        while (depth > 0) {
+            switch (advance()) {
+                case XMLStreamConstants.START_ELEMENT -> {
+                    depth++;
+                    isPlain = false;
+                }
+                case XMLStreamConstants.END_ELEMENT -> depth--;
+                case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA ->
+                        text.append(xml().getText());
+                default -> {}
+            }
+        }
+        return isPlain ? Optional.of(text.toString()) : Optional.empty();
+    }
+
+    private void key() throws XMLStreamException {
+        if (hasGraph || keys.size() == Csv.MAX_COLUMNS) {
+            throw new XMLStreamException(
+                    "expected at most %d keys, before the graph".formatted(Csv.MAX_COLUMNS));
+        }
+        String id = attribute("id", "");
+        String domain = attribute("for", "all");
+        String name = attribute("attr.name", id);
+        // APOC writes a list as JSON
+        String type =
+                attribute("attr.list", "").isEmpty() ? attribute("attr.type", "string") : "json";
+        Optional<String> fallback = Optional.empty();
+        while (child()) {
+            boolean isDefault = xml().getLocalName().equals("default");
+            Optional<String> text = text();
+            fallback = isDefault ? text : fallback;
+        }
+        keys.put(
+                id,
+                new Key(
+                        domain,
+                        name.equals("labelV") || name.equals("labelE") ? LABEL : name + ":" + type,
+                        fallback));
+    }
+
+    private Row element(String kind) throws XMLStreamException {
+        if (!hasGraph) {
+            throw new XMLStreamException("a %s is outside of the graph".formatted(kind));
+        }
+        var place = new SourceLocation(name(), xml().getLocation().getLineNumber());
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        boolean isNode = kind.equals("node");
+        String labelName = isNode ? "labels" : "label";
+        String label = attribute(labelName, "");
+        values.put("~id", xml().getAttributeValue(null, "id"));
+        if (isNode) {
+            values.put(LABEL, label.isEmpty() ? "Node" : label.replace(':', ';'));
+        } else {
+            values.put(LABEL, label.isEmpty() ? "Edge" : label);
+            values.put("~from", attribute("source", ""));
+            values.put("~to", attribute("target", ""));
+            if (attribute("directed", String.valueOf(isDirected)).equals("false")) {
+                values.put(GraphMl.UNDIRECTED, "true");
+            }
+        }
+        for (Key key : keys.values()) {
+            if (key.domain().equals(kind) || key.domain().equals("all")) {
+                key.fallback().ifPresent(text -> values.put(key.column(), text));
+            }
+        }
+        while (child()) {
+            String tag = xml().getLocalName();
+            if (tag.equals("graph")) {
+                throw new XMLStreamException("nested graphs are not supported");
+            }
+            String id = attribute("key", tag);
+            Key key = keys.get(id);
+            text().filter(_ -> tag.equals("data") || tag.equals("desc"))
+                    .ifPresentOrElse(
+                            text -> values.put(key == null ? id + ":string" : key.column(), text),
+                            () -> values.put(GraphMl.MARKUP, "true"));
+        }
+        // APOC writes labels twice
+        values.remove(labelName + ":string", label);
+        return JsonObjects.node(place, values);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.imports.format.BadRows;
+import dev.hedgerow.imports.format.FileFormat;
+import dev.hedgerow.imports.format.GraphColumn;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The first pass over the files: it finds their headers, checks every row, and splits the files of
+ * graph databases into tables.
+ */
+final class Inputs {
+    private final List<InputFile> tables = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
+    private final Set<String> invalid = new LinkedHashSet<>();
+    private final Path rejected;
+    private final RowProblems problems;
+
+    private Inputs(Path rejected, RowProblems problems) {
+        this.rejected = rejected;
+        this.problems = problems;
+    }
+
+    /** The file in which skipped rows are collected. */
+    static Path rejected(Path folder) {
+        return folder.resolve("rejected.csv");
+    }
+
+    /**
+     * @throws HedgerowException ROWS_INVALID with the problems of all files
+     */
+    static List<InputFile> tables(List<InputFile> files, Path folder, RowProblems problems) {
+        var inputs = new Inputs(rejected(folder), problems);
+        var graphs = new ArrayList<InputFile>();
+        for (InputFile given : files) {
+            InputFile file = inputs.withHeader(given);
+            if (file.format() == FileFormat.GRAPHML
+                    || (!file.isTyped() && GraphColumn.isGraph(file.columns()))) {
+                graphs.add(file);
+            } else {
+                var bad = new BadRows(file.path());
+                file.scan(bad::add);
+                inputs.report(file, bad);
+                inputs.tables.add(file);
+            }
+        }
+        if (!graphs.isEmpty()) {
+            inputs.tables.addAll(
+                    new GraphFiles(folder.resolve("split"), problems)
+                            .split(graphs, inputs::report));
+        }
+        if (!inputs.invalid.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.ROWS_INVALID,
+                    "%s %s invalid rows"
+                            .formatted(
+                                    String.join(", ", inputs.invalid),
+                                    inputs.invalid.size() == 1 ? "has" : "have"),
+                    inputs.violations);
+        }
+        return inputs.tables;
+    }
+
+    private InputFile withHeader(InputFile file) {
+        InputFile.Dialect dialect = file.dialect();
+        if (file.isTyped() && (dialect.header().isPresent() || dialect.encoding().isPresent())) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "%s is not a CSV file: leave out its header, columns and encoding"
+                            .formatted(file.name()));
+        }
+        if (file.isTyped() || dialect.header().isPresent()) {
+            return file;
+        }
+        return switch (FileFormat.firstLine(file.path(), dialect)) {
+            case HEADER -> file;
+            case UNCLEAR -> {
+                problems.add(RowProblem.Kind.UNCLEAR_HEADER, file, 1);
+                yield file;
+            }
+            case ROW -> {
+                problems.add(RowProblem.Kind.NO_HEADER, file, 1);
+                yield file.with(file.choice(), dialect.withoutHeader());
+            }
+        };
+    }
+
+    private void report(InputFile file, BadRows bad) {
+        if (bad.lines().isEmpty()) {
+            return;
+        }
+        if (!file.dialect().skipBadRows() || !bad.canSkip()) {
+            invalid.add(file.path().toString());
+            for (Violation each : bad.violations()) {
+                String other =
+                        each.problem().contains("not UTF-8") && !file.isTyped()
+                                ? "name its encoding (--encoding windows-1252)"
+                                : bad.canSkip() ? "skip such rows (--skip-bad-rows)" : "";
+                violations.add(
+                        new Violation(
+                                each.place(),
+                                each.problem(),
+                                each.fix()
+                                        + (each.fix().isEmpty() || other.isEmpty() ? "" : ", or ")
+                                        + other));
+            }
+            return;
+        }
+        bad.lines().forEach(line -> problems.add(RowProblem.Kind.BAD_ROW, file, line));
+        try {
+            Files.createDirectories(rejected.resolveSibling(""));
+            String header = Files.exists(rejected) ? "" : "file,line,problem,text\n";
+            try (var target =
+                    Files.newBufferedWriter(
+                            rejected, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                target.write(header);
+                bad.write(file.dialect(), target);
+            }
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot write the rejected rows of " + file.name());
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.hedgerow.imports.format;
+
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.kernel.Violation;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.LineNumberReader;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The rows of one file that cannot be read, with the lines that they span. */
+public final class BadRows {
+    private static final int ROWS_MAX = 100_000;
+    private static final int KINDS_MAX = 5;
+    private static final int ENTRY_BYTES = 512;
+
+    private final Path path;
+    private final List<Entry> entries = new ArrayList<>();
+    private boolean canSkip = true;
+
+    /**
+     * @param end the first line of the next row
+     */
+    private record Entry(Row.BadRow row, long end) {}
+
+    public BadRows(Path path) {
+        this.path = path;
+    }
+
+    /** Takes every row of the file, in order. */
+    public void add(Row row, boolean isBroken) {
+        if (!entries.isEmpty() && entries.getLast().end() == Long.MAX_VALUE) {
+            entries.add(new Entry(entries.removeLast().row(), row.place().line()));
+        }
+        if (row instanceof Row.BadRow bad) {
+            canSkip &= !isBroken && entries.size() < ROWS_MAX;
+            if (entries.size() < ROWS_MAX) {
+                ImportResources.account()
+                        .reserve(ENTRY_BYTES + 2L * bad.violation().problem().length());
+                entries.add(new Entry(bad, Long.MAX_VALUE));
+            }
+        }
+    }
+
+    public List<Long> lines() {
+        return entries.stream().map(entry -> entry.row().place().line()).toList();
+    }
+
+    /** Whether all of them are known, and the other rows can be read. */
+    public boolean canSkip() {
+        return canSkip;
+    }
+
+    /**
+     * The first kinds of problems and the last one, which can have ended the reading. Each has its
+     * first place.
+     */
+    public List<Violation> violations() {
+        var kinds = new LinkedHashMap<String, List<Violation>>();
+        entries.forEach(entry ->
+                kinds.computeIfAbsent(entry.row().violation().problem(), _ -> new ArrayList<>())
+                        .add(entry.row().violation()));
+        List<Violation> all = kinds.values().stream().map(BadRows::summary).toList();
+        return all.size() <= KINDS_MAX
+                ? all
+                : Stream.concat(all.stream().limit(KINDS_MAX - 1), Stream.of(all.getLast()))
+                        .toList();
+    }
+
+    private static Violation summary(List<Violation> equal) {
+        Violation first = equal.getFirst();
+        return new Violation(
+                first.place(),
+                first.problem() + (equal.size() > 1 ? " (%,d rows)".formatted(equal.size()) : ""),
+                first.fix());
+    }
+
+    /** Writes a CSV record for each: file, line, problem and original text. */
+    public void write(Dialect dialect, Writer target) throws IOException {
+        try (var text =
+                new LineNumberReader(
+                        new InputStreamReader(
+                                FileFormat.bytes(path), FileFormat.encoding(path, dialect)))) {
+            for (Entry entry : entries) {
+                ImportResources.account().checkpoint();
+                long line = entry.row().place().line();
+                var original = new StringBuilder();
+                int c = 0;
+                while (c >= 0 && text.getLineNumber() + 1L < entry.end()) {
+                    boolean isOwn = text.getLineNumber() + 1L >= line;
+                    c = text.read();
+                    if (isOwn && c >= 0 && original.length() < Csv.MAX_RECORD_CHARACTERS) {
+                        original.append((char) c);
+                    }
+                }
+                target.write(
+                        String.join(
+                                        ",",
+                                        quoted(path.toString()),
+                                        Long.toString(line),
+                                        quoted(entry.row().violation().problem()),
+                                        quoted(original.toString().stripTrailing()))
+                                + "\n");
+            }
+        }
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\"", "\"\"") + '"';
+    }
+}

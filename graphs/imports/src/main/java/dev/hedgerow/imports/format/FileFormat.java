@@ -1,0 +1,207 @@
+package dev.hedgerow.imports.format;
+
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.GraphMl;
+import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/** The format of a file, by its name and its first bytes. */
+public enum FileFormat {
+    CSV,
+    JSON_LINES,
+    JSON_ARRAY,
+    PARQUET,
+    GRAPHML;
+
+    private static final int HEAD_BYTES = 4096;
+    private static final int SAMPLE_ROWS = 20;
+    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final Pattern XML = Pattern.compile("<(\\?xml|!--|!DOCTYPE|graphml|gexf|html)");
+    private static final Pattern OPEN_OBJECT = Pattern.compile("\\{([^\\n]*[\\[{])?[ \\r]*\\n");
+    private static final Pattern NUMBER_OR_DATE = Pattern.compile("-?[0-9][-0-9.,:/ TZ+]*");
+    private static final Pattern PERIOD =
+            Pattern.compile("(19|20)[0-9]{2}(-[0-9]{2}){0,2}|[0-9]+/[0-9]+/[0-9]+");
+
+    /** What the first line of a CSV file looks like. */
+    public enum FirstLine {
+        HEADER,
+        ROW,
+        UNCLEAR
+    }
+
+    /**
+     * @throws HedgerowException ROWS_INVALID with the name of a format that cannot be read
+     */
+    public static FileFormat of(Path path) {
+        String name =
+                String.valueOf(path.getFileName())
+                        .toLowerCase(Locale.ROOT)
+                        .replaceFirst("\\.gz$", "");
+        if (name.endsWith(".parquet") || name.endsWith(".pq")) {
+            return PARQUET;
+        }
+        String head = head(path).replaceFirst("^" + UTF_8_MARK, "").stripLeading();
+        boolean isXml = XML.matcher(head).lookingAt();
+        if (name.endsWith(".graphml") || (isXml && head.contains("<graphml"))) {
+            return GRAPHML;
+        }
+        if (isXml) {
+            throw unsupported(path, "XML, but not GraphML: convert it to GraphML or CSV");
+        }
+        if (head.startsWith("PK\3\4") || head.startsWith("\u00d0\u00cf\21\u00e0")) {
+            throw unsupported(
+                    path, "a spreadsheet or a ZIP archive: save each sheet as CSV, or unpack it");
+        }
+        if (!name.matches(".*\\.(jsonl|ndjson|json)")) {
+            return CSV;
+        }
+        if (OPEN_OBJECT.matcher(head).lookingAt()) {
+            throw unsupported(
+                    path,
+                    "one JSON document: write each of its arrays of rows to a file, for example with jq .nodes");
+        }
+        return head.startsWith("[") ? JSON_ARRAY : JSON_LINES;
+    }
+
+    private static HedgerowException unsupported(Path path, String what) {
+        return HedgerowException.of(Failure.ROWS_INVALID, "%s is %s".formatted(path, what));
+    }
+
+    /** Opens a file of this format. The caller closes the source. */
+    public RowSource open(Path path, Set<String> nulls, Dialect dialect) {
+        OptionalLong size =
+                isPacked(path) ? OptionalLong.empty() : OptionalLong.of(path.toFile().length());
+        return switch (this) {
+            case PARQUET -> Parquet.open(path, ImportResources.account());
+            case JSON_LINES -> JsonObjects.of(bytes(path), path.toString(), size);
+            case JSON_ARRAY -> JsonObjects.ofArray(bytes(path), path.toString(), size);
+            case GRAPHML -> GraphMl.of(bytes(path), path.toString(), size);
+            case CSV -> {
+                var words = new HashSet<>(nulls);
+                // MySQL and PostgreSQL write \N for null, and no text has it
+                words.addAll(List.of("", "\\N"));
+                var layout =
+                        CsvLayout.node(JsonObjects.TYPE + "=file")
+                                .withFile(path)
+                                .withNullWords(words);
+                Charset encoding = encoding(path, dialect);
+                yield Csv.of(
+                        layout,
+                        bytes(path),
+                        size,
+                        encoding,
+                        dialect.header().filter(has -> !has).map(_ -> dialect.columns()));
+            }
+        };
+    }
+
+    /** A byte order mark overrides the dialect. */
+    static Charset encoding(Path path, Dialect dialect) {
+        String head = head(path);
+        if (head.startsWith("\u00ff\u00fe") || head.startsWith("\u00fe\u00ff")) {
+            return StandardCharsets.UTF_16;
+        }
+        return dialect.encoding()
+                .filter(_ -> !head.startsWith(UTF_8_MARK))
+                .orElse(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Compares the first line with the columns of numbers below it, like Python's {@code
+     * csv.Sniffer}. Years and dates can also name columns, and pandas numbers them after an empty
+     * field.
+     */
+    public static FirstLine firstLine(Path path, Dialect dialect) {
+        var first = new LinkedHashMap<String, String>();
+        var numeric = new HashMap<String, Boolean>();
+        try (RowSource source = CSV.open(path, Set.of(), dialect.withoutHeader())) {
+            if (!(source.next().orElse(null) instanceof Row.NodeRow line)) {
+                return FirstLine.HEADER;
+            }
+            line.values()
+                    .forEach((column, cell) ->
+                            first.put(column, Objects.toString(cell, "").strip()));
+            for (int i = 0; i < SAMPLE_ROWS; i++) {
+                if (source.next().orElse(null) instanceof Row.NodeRow row) {
+                    row.values()
+                            .forEach((column, cell) -> {
+                                if (cell instanceof String text
+                                        && !ColumnProfile.isNullWord(text)) {
+                                    numeric.merge(
+                                            column,
+                                            NUMBER_OR_DATE.matcher(text.strip()).matches(),
+                                            Boolean::logicalAnd);
+                                }
+                            });
+                }
+            }
+        }
+        List<String> above =
+                first.entrySet().stream()
+                        .filter(each ->
+                                numeric.getOrDefault(
+                                        each.getKey(),
+                                        NUMBER_OR_DATE.matcher(each.getValue()).matches()))
+                        .map(Map.Entry::getValue)
+                        .filter(text -> !ColumnProfile.isNullWord(text))
+                        .toList();
+        if (above.isEmpty() || !above.stream().allMatch(NUMBER_OR_DATE.asMatchPredicate())) {
+            return FirstLine.HEADER;
+        }
+        return first.sequencedValues().getFirst().isEmpty()
+                        || above.stream().allMatch(PERIOD.asMatchPredicate())
+                ? FirstLine.UNCLEAR
+                : FirstLine.ROW;
+    }
+
+    private static boolean isPacked(Path path) {
+        return path.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
+    }
+
+    private static String head(Path path) {
+        try (InputStream bytes = bytes(path)) {
+            return new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + path);
+        }
+    }
+
+    static InputStream bytes(Path path) {
+        InputStream file = RowSource.bytes(path);
+        try {
+            return isPacked(path) ? new GZIPInputStream(file, 1 << 16) : file;
+        } catch (IOException e) {
+            try {
+                file.close();
+            } catch (IOException also) {
+                e.addSuppressed(also);
+            }
+            throw HedgerowException.causedBy(
+                    e, Failure.INPUT_OUTPUT, "Cannot read %s as a gzip file".formatted(path));
+        }
+    }
+}

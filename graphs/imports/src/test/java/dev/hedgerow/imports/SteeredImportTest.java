@@ -1,0 +1,269 @@
+package dev.hedgerow.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Dialects, chosen references and other formats, down to the rows. {@link ProposalCasesTest} has
+ * their schemas.
+ */
+class SteeredImportTest {
+    private static final Dialect SKIP =
+            new Dialect(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), true);
+
+    @TempDir Path folder;
+
+    private static InputFile input(Path path) {
+        return InputFile.parse(path.toString(), List.of(), InputFile.Progress.NONE);
+    }
+
+    private InputFile file(String name, String text) throws IOException {
+        return input(Files.writeString(folder.resolve(name), text));
+    }
+
+    private static InputFile ref(InputFile file, String column, String target) {
+        return file.with(
+                file.choice().withReferences(Map.of(column, InputFile.TableColumn.parse(target))),
+                file.dialect());
+    }
+
+    private static InputFile skip(InputFile file) {
+        return file.with(file.choice(), SKIP);
+    }
+
+    private Proposal propose(InputFile... files) throws IOException {
+        return Proposal.of(
+                List.of(files), ImportOptions.DEFAULT, Files.createTempDirectory(folder, "out"));
+    }
+
+    private Proposal after(Proposal first, InputFile... files) throws IOException {
+        Path export = Files.writeString(folder.resolve("export"), rows(first).replace('\'', '"'));
+        var options =
+                new ImportOptions(
+                        ImportOptions.RepeatedKeys.LAST,
+                        ImportOptions.MissingNodes.CREATE,
+                        false,
+                        Optional.of(export));
+        return Proposal.of(
+                List.of(files), first.schema(), options, Files.createTempDirectory(folder, "out"));
+    }
+
+    /** With single quotes. */
+    private static String rows(Proposal proposal) throws IOException {
+        var text = new StringBuilder();
+        for (Path file : proposal.rows()) {
+            text.append(Files.readString(file));
+        }
+        return text.toString().replace('"', '\'');
+    }
+
+    private List<String> violations(InputFile... files) {
+        return catchThrowableOfType(HedgerowException.class, () -> propose(files))
+                .violations()
+                .stream()
+                .map(each -> each.toString().replace(folder + "/", ""))
+                .toList();
+    }
+
+    @Test
+    void referenceCanBeChosenLaterAndByAnotherColumn() throws IOException {
+        InputFile staff = file("raw_staff.csv", "id,Nick Name\n1,a\n2,b\n");
+        InputFile shops = file("raw_shops.csv", "id,head\n7,b\n8,a\n");
+        InputFile chosen = ref(shops, "head", "staff.Nick Name");
+        String edge = "'HasHead','from':7,'to':2";
+        Proposal plain = propose(staff, shops);
+
+        assertThat(rows(plain)).doesNotContain("HasHead");
+        assertThat(rows(propose(staff, chosen))).contains(edge);
+        assertThat(rows(after(plain, chosen))).contains(edge, "'head':'b'");
+        assertThat(rows(after(propose(staff, chosen), shops)))
+                .contains(edge)
+                .doesNotContain("delete");
+        assertThatThrownBy(() -> propose(file("raw_staff.csv", "id,Nick Name\n1,a\n2,a\n"), chosen))
+                .hasMessageContaining("several nodes have 'a'");
+    }
+
+    @Test
+    void choiceIsObeyedOrRejected() throws IOException {
+        InputFile shops = file("shops.csv", "id\n1\n2\n");
+        InputFile sales = file("sales.csv", "id,shop_id\n7,1\n8,1\n");
+        assertThat(propose(shops, ref(sales, "shop_id", "")).schema().edges()).isEmpty();
+        assertThatThrownBy(() -> propose(shops, ref(sales, "shop", "shops")))
+                .hasMessageContaining("the columns are [id, shop_id]");
+        assertThatThrownBy(() -> propose(shops, ref(sales, "shop_id", "towns")))
+                .hasMessageContaining("[Shop, Sale]");
+        assertThatThrownBy(() -> after(propose(shops, sales), ref(sales, "shop_id", "sales")))
+                .hasMessageContaining("decides otherwise");
+    }
+
+    @Test
+    void shorterListDeletesOnlyTheEdgeThatIsGone() throws IOException {
+        Proposal first =
+                propose(
+                        file("tags.csv", "id\n1\n2\n3\n"),
+                        file("posts.csv", "id,tag_ids\n7,\"{1,2,3,3}\"\n8,{1}\n"));
+        assertThat(rows(first).lines().filter(line -> line.contains("HasTag"))).hasSize(4);
+        assertThat(
+                        rows(after(first, file("posts.csv", "id,tag_ids\n7,\"{1,3}\"\n")))
+                                .lines()
+                                .filter(line -> line.contains("delete")))
+                .singleElement()
+                .asString()
+                .contains("'from':7,'to':2");
+    }
+
+    @Test
+    void newEdgeDoesNotDeleteOthersOfItsDay() throws IOException {
+        String header = "from_town_id,to_town_id,day\n";
+        Proposal first =
+                propose(
+                        file("towns.csv", "id\n1\n2\n3\n"),
+                        file(
+                                "trips.csv",
+                                header + "1,2,2026-01-01\n1,2,2026-01-02\n2,3,2026-01-02\n"));
+        assertThat(first.schema().edge("Trip").orElseThrow().key()).hasSize(1);
+        assertThat(rows(after(first, file("trips.csv", header + "3,1,2026-01-02\n"))))
+                .doesNotContain("delete");
+    }
+
+    @Test
+    void badRowsOfAllFilesAreNamedOrSkippedWithTheirText() throws IOException {
+        InputFile a = file("a.csv", "id,name\r\n1,x,\"y\nz\"\r\n2,ok\r\n3,x,y");
+        InputFile b = file("b.jsonl", "{\"id\": 1}\nnone\n");
+        assertThat(violations(a, b))
+                .satisfiesExactly(
+                        first ->
+                                assertThat(first)
+                                        .contains("a.csv:2", "(2 rows)", "--skip-bad-rows"),
+                        second -> assertThat(second).contains("b.jsonl:2"));
+
+        Proposal skipped = propose(skip(a), skip(b));
+        assertThat(skipped.tables()).extracting(ProposedTable::rows).containsExactly(1L, 1L);
+        assertThat(
+                        input(skipped.rejected().orElseThrow()).first(9).stream()
+                                .map(row -> row.get("line") + " " + row.get("text")))
+                .containsExactly("2 1,x,\"y\nz\"", "5 3,x,y", "2 none");
+    }
+
+    @Test
+    void errorThatHidesTheRestOfAFileIsNotSkipped() throws IOException {
+        assertThat(
+                        violations(
+                                skip(file("a.csv", "id,name\n1,\"x\n2,y\n")),
+                                skip(file("b.json", "[{\"id\": 1},")),
+                                skip(file("c.graphml", "<graphml><graph><node id='1'/>"))))
+                .hasSize(3);
+    }
+
+    @Test
+    void valuesOfExcelAndPostgresqlKeepTheirMeaning() throws IOException {
+        Charset windows = Dialect.charset("windows-1252");
+        InputFile excel =
+                input(
+                        Files.writeString(
+                                folder.resolve("a.csv"),
+                                "id;name;at;share\n1;Müller;2/1/2026 12:05 AM;12%\n",
+                                windows));
+        InputFile marked =
+                file(
+                        "b.csv",
+                        "\ufeffid,name,at,tags\n1,Bär,2026-03-01 08:00:00+02,\"{a,\"\"b,\\\\c\"\"}\"\n");
+        var dialect =
+                new Dialect(
+                        Optional.of(windows),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.of(false),
+                        false);
+
+        assertThat(violations(excel)).singleElement().asString().contains("--encoding");
+        assertThat(
+                        rows(
+                                propose(
+                                        excel.with(excel.choice(), dialect),
+                                        marked.with(marked.choice(), dialect))))
+                .contains(
+                        "'Müller','at':'2026-02-01T00:05:00Z','share':12",
+                        "'Bär','at':'2026-03-01T06:00:00Z','tags':['a','b,\\\\c']");
+    }
+
+    /** PyArrow wrote the file. */
+    @Test
+    void parquetKeepsItsTypes() throws IOException {
+        Proposal proposal =
+                propose(
+                        input(
+                                Repository.file(
+                                        "graphs/imports/src/test/resources/dev/hedgerow/imports/parquet/declared.parquet")));
+        assertThat(proposal.tables().getFirst().columns())
+                .extracting(ProposedTable.Column::type)
+                .containsExactly(
+                        "I64",
+                        "String",
+                        "F64",
+                        "F32",
+                        "Vector(2)",
+                        "[F64]",
+                        "[I64]",
+                        "Uuid",
+                        "Json");
+        assertThat(rows(proposal)).contains("'vector':[0.5,0.1]", "'extra':5", "'extra':{'a':1}");
+    }
+
+    @Test
+    void otherFormatsAreNamed() {
+        assertThatThrownBy(() -> propose(file("a.json", "{\n \"nodes\": []\n}")))
+                .hasMessageContaining("is one JSON document");
+        assertThatThrownBy(() -> propose(file("a.gexf", "<?xml version='1.0'?><gexf/>")))
+                .hasMessageContaining("is XML, but not GraphML");
+    }
+
+    @Test
+    void graphMlReadsNoEntitiesAndNoEndlessElement() throws IOException {
+        Path secret = Files.writeString(folder.resolve("secret"), "hush");
+        String graph =
+                "<graphml><graph><node id='1' labels=':A'><data key='x'>%s</data></node></graph></graphml>";
+        assertThat(rows(propose(file("a.xml", graph.formatted("&lt;")))))
+                .contains("'type':'A'", "'x':'<'");
+        assertThat(
+                        violations(
+                                file(
+                                        "a.graphml",
+                                        "<!DOCTYPE graphml [<!ENTITY e SYSTEM '%s'>]>"
+                                                        .formatted(secret.toUri())
+                                                + graph.formatted("&e;"))))
+                .singleElement()
+                .asString()
+                .contains("cannot be read")
+                .doesNotContain("hush");
+        assertThat(violations(file("a.graphml", graph.formatted("x".repeat(5 << 20)))))
+                .singleElement()
+                .asString()
+                .contains("too long");
+    }
+
+    @Test
+    void edgeOfARejectedNodeIsRejected() throws IOException {
+        assertThat(
+                        violations(
+                                file("n.csv", "~id,~label,age:Int\n1,p,5\n2,p,old\n"),
+                                file("e.csv", "~id,~from,~to,~label\n9,1,2,k\n")))
+                .satisfiesExactly(
+                        node -> assertThat(node).contains("n.csv:3", "'age' is not a valid int"),
+                        edge -> assertThat(edge).contains("e.csv:2", "no file has a node"));
+    }
+}

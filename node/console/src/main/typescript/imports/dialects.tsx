@@ -1,0 +1,74 @@
+/** How each file is written. It is there without a proposal too, because a wrong encoding prevents one. */
+import type { FileChoice } from "../base/api";
+
+type Setting = "encoding" | "header" | "dayFirst" | "skipBadRows";
+
+/** The first option of each is the default. */
+const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
+    {
+        name: "encoding",
+        label: "Encoding",
+        onlyCsv: true,
+        options: [
+            ["UTF-8"],
+            ...["windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
+                (each): [string, string] => [each, each],
+            ),
+        ],
+    },
+    {
+        name: "header",
+        label: "First line",
+        onlyCsv: true,
+        options: [["Detect the header"], ["With a header", true], ["Without a header", false]],
+    },
+    { name: "dayFirst", label: "Dates", options: [["Detect dates"], ["Day first", true], ["Month first", false]] },
+    { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
+];
+
+const isCsv = (file: string): boolean => !/\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz)?$/i.test(file);
+
+/** The decisions about a table, with the settings of one of its files. */
+export const withDialect = (table: FileChoice, file: FileChoice | undefined): FileChoice => ({
+    ...table,
+    ...Object.fromEntries(SETTINGS.map(({ name }) => [name, file?.[name]])),
+});
+
+export function Dialects({
+    files,
+    choices,
+    open,
+    choose,
+}: {
+    files: File[];
+    choices: Record<string, FileChoice>;
+    open: boolean;
+    choose: (file: string, choice: FileChoice) => void;
+}) {
+    return (
+        <details className="import-dialects" open={open}>
+            <summary>Reading options</summary>
+            {files.map(({ name: file }) => (
+                <p key={file}>
+                    <b>{file}</b>
+                    {SETTINGS.filter((each) => !each.onlyCsv || isCsv(file)).map(({ name, label, options }) => (
+                        <select
+                            key={name}
+                            aria-label={`${label} of ${file}`}
+                            value={options.findIndex(([, value]) => value === choices[file]?.[name])}
+                            onChange={(event) =>
+                                choose(file, { ...choices[file], [name]: options[event.target.selectedIndex]![1] })
+                            }
+                        >
+                            {options.map(([text], index) => (
+                                <option key={text} value={index}>
+                                    {text}
+                                </option>
+                            ))}
+                        </select>
+                    ))}
+                </p>
+            ))}
+        </details>
+    );
+}
