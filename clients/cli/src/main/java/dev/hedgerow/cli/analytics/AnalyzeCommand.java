@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -61,7 +62,8 @@ public final class AnalyzeCommand {
                             names = "--property",
                             paramLabel = "NAME",
                             description = "Default: pagerank, component or community")
-                    Optional<String> property)
+                    Optional<String> property,
+            @Mixin SparkEngine.Flags spark)
             throws IOException {
         Algorithm algorithm = Algorithm.of(name, method);
         var options = new LinkedHashMap<String, Object>();
@@ -70,7 +72,9 @@ public final class AnalyzeCommand {
         weight.ifPresent(value -> options.put("weight", value));
         damping.ifPresent(value -> options.put("damping", value));
         iterations.ifPresent(value -> options.put("iterations", value));
-        Engine engine = new NodeEngine(session.node().graph(address.graph()));
+        Engine engine =
+                spark.engine(session)
+                        .orElseGet(() -> new NodeEngine(session.node().graph(address.graph())));
         String written = property.orElse(algorithm.defaultProperty());
         return run(
                 engine, address, algorithm, options, branch.orElse("analysis/" + written), written);

@@ -1,4 +1,4 @@
-/** The command {@code export}, and analytics on Apache Spark over its files. */
+/** The command {@code export}. */
 @NullMarked
 package dev.hedgerow.cli.export;
 

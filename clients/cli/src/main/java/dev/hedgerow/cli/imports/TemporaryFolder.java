@@ -14,6 +14,11 @@ public final class TemporaryFolder implements AutoCloseable {
         path = Files.createTempDirectory("hedgerow-import-");
     }
 
+    /** Creates this directory with the usual permissions, for other users to read. */
+    public TemporaryFolder(Path path) throws IOException {
+        this.path = Files.createDirectory(path);
+    }
+
     public Path path() {
         return path;
     }
