@@ -30,8 +30,8 @@ final class CellValue {
         if (type == ValueType.Scalar.STRING || type instanceof ValueType.Enumeration) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
         }
-        if (type instanceof ValueType.ListOf
-                && ShapeProfile.elements(cell) instanceof List<?> elements) {
+        List<?> elements = type instanceof ValueType.ListOf ? ShapeProfile.elements(cell) : null;
+        if (elements != null) {
             return NonFinite.asNull(elements);
         }
         if (type == ValueType.Scalar.JSON
