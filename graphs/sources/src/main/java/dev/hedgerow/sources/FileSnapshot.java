@@ -12,6 +12,7 @@ import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EdgeType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -151,10 +152,10 @@ public final class FileSnapshot implements AutoCloseable {
     }
 
     private static String described(RowProblem problem) {
-        return "%s, column %s: %s in %,d rows"
+        return "%s%s: %s in %,d rows"
                 .formatted(
                         problem.table(),
-                        problem.column(),
+                        problem.column().isEmpty() ? "" : ", column " + problem.column(),
                         problem.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                         problem.rows());
     }
@@ -171,7 +172,9 @@ public final class FileSnapshot implements AutoCloseable {
             table.references()
                     .forEach(each -> {
                         present.putIfAbsent(each.edge(), new HashSet<>());
-                        present.putIfAbsent(each.target(), new HashSet<>());
+                        EdgeType edge = proposal.schema().edge(each.edge()).orElseThrow();
+                        present.putIfAbsent(edge.from().name(), new HashSet<>());
+                        present.putIfAbsent(edge.to().name(), new HashSet<>());
                     });
         }
         return new SourceSchema(

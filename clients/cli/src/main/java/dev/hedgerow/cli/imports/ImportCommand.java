@@ -54,8 +54,7 @@ public final class ImportCommand {
 
     @Command(
             name = "import",
-            description =
-                    "Create a graph from files, PostgreSQL or Neo4j, or update it",
+            description = "Create a graph from files, PostgreSQL or Neo4j, or update it",
             footer = FOOTER)
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
@@ -88,7 +87,8 @@ public final class ImportCommand {
                             description =
                                     "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
                     @Nullable List<String> nulls,
-            @Mixin DatabaseOptions database, @Mixin FileOptions fileOptions)
+            @Mixin DatabaseOptions database,
+            @Mixin FileOptions fileOptions)
             throws IOException {
         List<String> words = nulls == null ? List.of() : nulls;
         boolean exists = exists(graphAddress);
