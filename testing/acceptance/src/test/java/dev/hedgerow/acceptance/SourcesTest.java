@@ -94,6 +94,7 @@ final class SourcesTest {
                     INSERT INTO accounts SELECT i, 100 FROM generate_series(0, 19) i
                     """);
             cluster.start();
+            cluster.nodes().forEach(PackagedNode::keepPort);
             HedgerowClient client = cluster.client(0, TIMEOUT);
             client.graphs().create("bank", "typed");
             var stop = new AtomicBoolean();

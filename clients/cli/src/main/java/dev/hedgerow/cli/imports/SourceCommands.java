@@ -69,12 +69,12 @@ public final class SourceCommands {
     @Command(name = "plan", description = "Show the schema that a source would give a graph")
     int plan(
             @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
-            @Mixin UpstreamOptions options,
             @Option(
                             names = "--save",
                             paramLabel = "FILE",
                             description = "Write the mapping, to edit it")
-                    Optional<Path> save)
+                    Optional<Path> save,
+            @Mixin UpstreamOptions options)
             throws IOException {
         Source.Plan plan = session.node().sources().plan(options.of(session, address));
         if (save.isPresent()) {
@@ -110,7 +110,6 @@ public final class SourceCommands {
     int add(
             @Parameters(paramLabel = "GRAPH") String graph,
             @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
-            @Mixin UpstreamOptions options,
             @Option(
                             names = "--quiet-seconds",
                             paramLabel = "N",
@@ -129,7 +128,8 @@ public final class SourceCommands {
                             names = "--replace",
                             description =
                                     "Replace the graph's source, and the rows of types that it has already")
-                    boolean replace)
+                    boolean replace,
+            @Mixin UpstreamOptions options)
             throws IOException {
         var request =
                 new Source.AddSource(
