@@ -24,7 +24,9 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code source}. */
-@Command(name = "source", description = "Keep a graph equal to a database or directory")
+@Command(
+        name = "source",
+        description = "Follow a database or directory, so that a graph stays equal to it")
 public final class SourceCommands {
     private static final String ADDRESS =
             "postgresql://USER@HOST/DATABASE, jdbc:DRIVER://USER@HOST:PORT/DATABASE, dynamodb://TABLE, s3://BUCKET/PREFIX, or a directory of the node. The password is in HEDGEROW_SOURCE_PASSWORD";
